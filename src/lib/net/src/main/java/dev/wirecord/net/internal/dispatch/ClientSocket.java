@@ -190,6 +190,7 @@ public final class ClientSocket {
             memory.reading.begin();
             request = newRequest(frames.whole());
             readerMayHoldAcksZero = !request.exchange().expectsResponse() || frames.hasBuffered();
+            responder.setPipelined(frames.hasBuffered());
             isAccepted = queue.add(request);
         } finally {
             memory.reading.end();

@@ -10,6 +10,7 @@ import dev.wirecord.conversation.Exchange;
 import dev.wirecord.net.internal.transport.CloseNotice;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +27,8 @@ final class Responder {
 
     /** The connection's own threads. Any other, such as a user's scheduler, must not block on a slow client. */
     private final List<Thread> ownThreads = new CopyOnWriteArrayList<>();
+
+    private volatile boolean hasPipelinedRequests;
 
     /**
      * Creates a responder.
@@ -50,6 +53,11 @@ final class Responder {
     /** Lets the calling thread write the responses that it completes, which saves a thread switch. */
     void adoptCurrentThread() {
         ownThreads.add(Thread.currentThread());
+    }
+
+    /** Sets whether more requests have been read behind the current one. */
+    void setPipelined(boolean hasMore) {
+        hasPipelinedRequests = hasMore;
     }
 
     /** Sends a response once it is complete and the earlier ones are sent. */
@@ -79,7 +87,10 @@ final class Responder {
         if (!queue.complete(request, queued)) {
             return;
         }
-        if (ownThreads.contains(Thread.currentThread())) {
+        // While another thread starts to send, the reader handles the next requests, whose responses then share a
+        // write.
+        boolean expectsMore = hasPipelinedRequests && request.isServedConcurrently();
+        if (!expectsMore && ownThreads.contains(Thread.currentThread())) {
             sendReady();
         } else {
             dispatcher.threads().execute(this::sendReady);
@@ -96,17 +107,13 @@ final class Responder {
     }
 
     private void sendReady() {
-        for (ResponseQueue.Ready ready = queue.next(); ready != null; ready = queue.next()) {
-            PipelineRequest request = ready.request();
+        for (List<ResponseQueue.Ready> batch = queue.next(); !batch.isEmpty(); batch = queue.next()) {
             try {
-                PipelineResponse response = encode(request, ready.response());
                 writing.begin();
-                write(request.exchange(), response);
-                if (response.size() > 0) {
-                    dispatcher.metrics().report(request, response.size(), RESPONDED);
-                }
-                if (response instanceof PipelineResponse.Close || request.isLast()) {
-                    shutdown.run();
+                if (batch.size() == 1) {
+                    send(batch.get(0).request(), batch.get(0).response());
+                } else {
+                    sendTogether(batch);
                 }
             } catch (IOException e) {
                 // A client that is gone may have left requests with acks=0 behind.
@@ -116,10 +123,39 @@ final class Responder {
                 transport.abort(e);
             } finally {
                 writing.end();
-                dispatcher.finish(request);
-                queue.remove(ready);
+                batch.forEach(ready -> dispatcher.finish(ready.request()));
+                queue.removeSent();
             }
         }
+    }
+
+    private void send(PipelineRequest request, PipelineResponse queued) throws IOException {
+        PipelineResponse response = encode(request, queued);
+        write(request.exchange(), response);
+        if (response.size() > 0) {
+            dispatcher.metrics().report(request, response.size(), RESPONDED);
+        }
+        if (response instanceof PipelineResponse.Close || request.isLast()) {
+            shutdown.run();
+        }
+    }
+
+    /** Sends frames with one system call, which costs more than handling a small request. */
+    private void sendTogether(List<ResponseQueue.Ready> batch) throws IOException {
+        ByteBuffer[] frames = new ByteBuffer[batch.size()];
+        for (int i = 0; i < frames.length; i++) {
+            frames[i] = frame(batch.get(i)).duplicate();
+            dispatcher.log().markSending(batch.get(i).request().exchange());
+        }
+        transport.write(FilterStage.join(frames));
+        for (ResponseQueue.Ready ready : batch) {
+            conversation.passed(ready.request().exchange(), Optional.of(frame(ready)));
+            dispatcher.metrics().report(ready.request(), ready.response().size(), RESPONDED);
+        }
+    }
+
+    private static ByteBuffer frame(ResponseQueue.Ready ready) {
+        return ((PipelineResponse.Frame) ready.response()).bytes();
     }
 
     /** Sends the {@link CloseNotice} after the last response, and half-closes the connection. It can block. */

@@ -2,12 +2,12 @@ package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.net.internal.Monitors;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The in-flight requests of one connection, in the order in which their responses must be sent. It elects one thread at a time
@@ -17,6 +17,7 @@ final class ResponseQueue {
     private static final long MAX_REQUEST_BYTES =
             Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8);
     private static final long MAX_RESPONSE_BYTES = 4L << 20;
+    private static final int MAX_BATCH_BYTES = 16 << 10;
 
     /** An estimate of the objects that track one request. */
     static final int REQUEST_OVERHEAD_BYTES = 1 << 10;
@@ -37,7 +38,7 @@ final class ResponseQueue {
     private long responseBytes;
     private long released;
     private boolean hasSender;
-    private @Nullable PipelineRequest sending;
+    private List<Ready> sending = List.of();
     private boolean acceptsRequests = true;
     private boolean isDiscarding;
     private boolean isFinishing;
@@ -112,38 +113,58 @@ final class ResponseQueue {
         due.put(request, Optional.of(response));
         responseBytes += size(response);
         reportMemory();
-        if (hasSender || oldestIfReady() == null) {
+        if (hasSender || !isOldestReady()) {
             return false;
         }
         hasSender = true;
         return true;
     }
 
-    /** Returns the next response to send, or null, after which the caller is no longer the sender. */
-    synchronized @Nullable Ready next() {
-        Ready ready = isDiscarding ? null : oldestIfReady();
-        hasSender = ready != null;
-        sending = ready == null ? null : ready.request();
-        return ready;
-    }
-
-    private @Nullable Ready oldestIfReady() {
-        if (due.isEmpty()) {
-            return null;
+    /**
+     * Returns the responses to send next, or none, after which the caller is no longer the sender. If there are several, they
+     * are small frames of concurrent handlers.
+     */
+    synchronized List<Ready> next() {
+        List<Ready> batch = new ArrayList<>();
+        long bytes = 0;
+        for (Map.Entry<PipelineRequest, Optional<PipelineResponse>> entry : due.entrySet()) {
+            if (isDiscarding || entry.getValue().isEmpty()) {
+                break;
+            }
+            Ready ready = new Ready(entry.getKey(), entry.getValue().get());
+            bytes += size(ready.response());
+            boolean canShareWrite = bytes <= MAX_BATCH_BYTES
+                    && ready.response() instanceof PipelineResponse.Frame
+                    && ready.request().isServedConcurrently()
+                    && !ready.request().isLast();
+            if (canShareWrite || batch.isEmpty()) {
+                batch.add(ready);
+            }
+            if (!canShareWrite) {
+                break;
+            }
         }
-        Map.Entry<PipelineRequest, Optional<PipelineResponse>> oldest =
-                due.entrySet().iterator().next();
-        return oldest.getValue()
-                .map(response -> new Ready(oldest.getKey(), response))
-                .orElse(null);
+        hasSender = !batch.isEmpty();
+        sending = batch;
+        return batch;
     }
 
-    /** Removes a response that the sender is done with. */
-    synchronized void remove(Ready ready) {
-        due.remove(ready.request());
-        sending = null;
-        responseBytes -= size(ready.response());
-        release(ready.request());
+    private boolean isOldestReady() {
+        return !due.isEmpty() && due.values().iterator().next().isPresent();
+    }
+
+    private boolean isSending(PipelineRequest request) {
+        return sending.stream().anyMatch(ready -> ready.request().equals(request));
+    }
+
+    /** Removes the responses from {@link #next}, which the sender is done with. */
+    synchronized void removeSent() {
+        for (Ready ready : sending) {
+            due.remove(ready.request());
+            responseBytes -= size(ready.response());
+            release(ready.request());
+        }
+        sending = List.of();
     }
 
     private void release(PipelineRequest request) {
@@ -166,7 +187,7 @@ final class ResponseQueue {
     /** Waits until the sender is done with the response to a request, and returns false if no more responses are sent. */
     synchronized boolean awaitSent(PipelineRequest request) {
         return Monitors.await(
-                        this, () -> isDiscarding ? !request.equals(sending) : !due.containsKey(request), Long.MAX_VALUE)
+                        this, () -> isDiscarding ? !isSending(request) : !due.containsKey(request), Long.MAX_VALUE)
                 && !isDiscarding;
     }
 
@@ -190,9 +211,9 @@ final class ResponseQueue {
         return true;
     }
 
-    /** Returns the requests that are waiting for their responses, except the one that the sender has taken. */
+    /** Returns the requests that are waiting for their responses, except those that the sender has taken. */
     synchronized List<PipelineRequest> unsent() {
-        return due.keySet().stream().filter(request -> !request.equals(sending)).toList();
+        return due.keySet().stream().filter(request -> !isSending(request)).toList();
     }
 
     synchronized void rejectRequests() {
