@@ -200,23 +200,28 @@ final class BatchMapper {
                 return Objects.requireNonNull(mapper.map(topic, record, context), "a RecordMapper returned null");
             } catch (RecordRejectedException e) {
                 String message = String.valueOf(e.getMessage());
-                fail(record, shorten(message), null, /* isTemporary= */ false);
+                fail(record, KafkaError.INVALID_RECORD, shorten(message), null, /* isTemporary= */ false);
             } catch (Exception e) {
                 if (e instanceof InterruptedException) {
                     Thread.currentThread().interrupt();
                 }
                 // Its text can contain keys, host names or the data of other clients.
-                fail(record, "the record filter failed; the gateway's log has the cause", e, isIoFailure(e));
+                String message = "the record filter failed; the gateway's log has the cause";
+                if (NetworkFailures.caused(e)) {
+                    fail(record, NetworkFailures.PRODUCE_ERROR, message, e, /* isTemporary= */ true);
+                } else {
+                    fail(record, KafkaError.INVALID_RECORD, message, e, isIoFailure(e));
+                }
             }
             return null;
         }
 
-        private void fail(Record record, String message, @Nullable Exception cause, boolean isTemporary) {
+        private void fail(
+                Record record, KafkaError error, String message, @Nullable Exception cause, boolean isTemporary) {
             usedBytes += FAILURE_COST;
             // Only the first is logged, and stack traces are large.
             Exception logged = failures.isEmpty() ? cause : null;
-            failures.add(
-                    new RecordFailure(KafkaError.INVALID_RECORD, message, index, record.offset(), logged, isTemporary));
+            failures.add(new RecordFailure(error, message, index, record.offset(), logged, isTemporary));
         }
 
         private static boolean isIoFailure(Exception failure) {

@@ -62,6 +62,9 @@ final class FailureResponses {
         if (cause instanceof TopicLookupException && isUnsentProduce) {
             return request.error(KafkaError.UNKNOWN_TOPIC_ID);
         }
+        if (isUnsentProduce && NetworkFailures.caused(cause)) {
+            return request.error(NetworkFailures.PRODUCE_ERROR);
+        }
         BatchFault fault = BatchFault.of(cause);
         return fault != null && isUnsentProduce && request.expectsResponse()
                 ? failBatch(request, fault)

@@ -181,8 +181,14 @@ final class ProduceMapping {
         if (name != null && first.cause() != null) {
             first.log(request, name, partition);
         }
-        StepContext.notePartialFailure(context, first.error());
-        results.fail(new TopicKey(topic.name(), topic.topicId()), partition, failures);
+        // A batch with a record that the mapper could not judge is retried as a whole, and blames no record.
+        List<RecordFailure> reported = failures.stream()
+                .filter(failure -> failure.error() == NetworkFailures.PRODUCE_ERROR)
+                .findFirst()
+                .map(outage -> List.of(RecordFailure.ofBatch(outage.error(), outage.message())))
+                .orElse(failures);
+        StepContext.notePartialFailure(context, reported.get(0).error());
+        results.fail(new TopicKey(topic.name(), topic.topicId()), partition, reported);
     }
 
     /** Accepts only what a broker accepts, so that nothing that the mapper has not seen depends on the broker's checks. */

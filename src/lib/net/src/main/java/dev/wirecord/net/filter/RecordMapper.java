@@ -23,7 +23,8 @@ public interface RecordMapper {
      * @param record valid until the method returns; its {@link Record#batch() batch} is already decompressed
      * @throws RecordRejectedException to reject the record with a message for the client
      * @throws Exception to reject the record without a message; the exception is logged. An {@link IOException}, also as a
-     *     cause, marks an outage: a share group gets the record again only when its lock has expired
+     *     cause, marks an outage: a share group gets the record again only when its lock has expired. After a network
+     *     failure or a timeout, such as {@link java.net.ConnectException}, producers also retry the batch
      */
     Record map(String topic, Record record, RequestContext context) throws Exception;
 

@@ -1,6 +1,7 @@
 package dev.wirecord.net.filter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.MissingLibraryException;
@@ -15,16 +16,31 @@ import dev.wirecord.record.Compression;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.Records;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.InterruptedByTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The errors of a Produce request with a healthy and another partition, after a filter's exception. */
 class ProduceFailureTest {
@@ -71,6 +87,31 @@ class ProduceFailureTest {
                 context.topicNames(List.of(new UUID(1, 1))).thenCompose(names -> next.send(request));
 
         assertEquals(List.of(Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_ID), errors(HEALTHY, resolving));
+    }
+
+    static Stream<Arguments> keyLookupFailures() {
+        return Stream.of(
+                arguments(new ConnectException(), Errors.REQUEST_TIMED_OUT),
+                arguments(new SocketException("Connection reset"), Errors.REQUEST_TIMED_OUT),
+                arguments(new UnknownHostException(), Errors.REQUEST_TIMED_OUT),
+                arguments(new UnresolvedAddressException(), Errors.REQUEST_TIMED_OUT),
+                arguments(new ClosedChannelException(), Errors.REQUEST_TIMED_OUT),
+                arguments(new SSLHandshakeException("Remote host terminated the handshake"), Errors.REQUEST_TIMED_OUT),
+                arguments(new SocketTimeoutException(), Errors.REQUEST_TIMED_OUT),
+                arguments(new HttpConnectTimeoutException("timed out"), Errors.REQUEST_TIMED_OUT),
+                arguments(new InterruptedByTimeoutException(), Errors.REQUEST_TIMED_OUT),
+                arguments(new IllegalStateException(new TimeoutException()), Errors.REQUEST_TIMED_OUT),
+                arguments(new EOFException(), Errors.UNKNOWN_SERVER_ERROR),
+                arguments(new IOException(), Errors.UNKNOWN_SERVER_ERROR));
+    }
+
+    @ParameterizedTest
+    @MethodSource("keyLookupFailures")
+    void onlyANetworkFailureIsRetriable(Exception failure, Errors expected) throws Exception {
+        Filter lookup = (request, context, next) ->
+                CompletableFuture.failedFuture(failure).thenCompose(key -> next.send(request));
+
+        assertEquals(List.of(expected, expected), errors(HEALTHY, lookup));
     }
 
     private static List<Errors> errors(Records second, Filter filter) throws Exception {

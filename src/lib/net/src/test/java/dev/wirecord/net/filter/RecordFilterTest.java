@@ -46,6 +46,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -100,6 +101,7 @@ class RecordFilterTest {
             case "wordy" -> throw new RecordRejectedException("w".repeat(40_000));
             case "bug" -> throw new IllegalStateException("the key is hunter2");
             case "outage" -> throw new UncheckedIOException(new IOException("the key store is down"));
+            case "refused" -> throw new UncheckedIOException(new ConnectException("keys.internal"));
             case "same" -> record;
             case "huge" -> record.withValue(ByteBuffer.allocate(LIMIT));
             default -> record.withValue(UTF_8.encode(value + "!"));
@@ -163,6 +165,22 @@ class RecordFilterTest {
         assertEquals(garbage, stored().get(1));
         produce(13, topic(ORDERS, batch(0, "bread")));
         assertEquals(0, disconnects, "no producer retries INVALID_RECORD");
+    }
+
+    @Test
+    void producersRetryOnlyANetworkFailureOfTheMapper() throws Exception {
+        List<PartitionProduceResponse> results =
+                produce(13, topic(ORDERS, batch(0, "milk"), batch(0, "tea", "bad", "refused"), batch(0, "outage")));
+
+        assertEquals(List.of(Errors.NONE, Errors.REQUEST_TIMED_OUT, Errors.INVALID_RECORD), errors(results));
+        assertEquals(List.of(), results.get(1).recordErrors());
+        assertEquals(
+                "the record filter failed; the gateway's log has the cause",
+                results.get(1).errorMessage());
+        assertEquals(List.of("-1 [0]"), pieces());
+        assertEquals(
+                Errors.CORRUPT_MESSAGE.code(),
+                fetch(ORDERS, 0, batch(0, "refused")).get(0).errorCode());
     }
 
     @Test
