@@ -75,6 +75,12 @@ public final class ProxyCommand implements Callable<Integer> {
     private int port;
 
     @Option(
+            names = "--broker-port-base",
+            paramLabel = "N",
+            description = "Give each broker the port N + its node id, which stays the same after every restart.")
+    private @Nullable Integer brokerPortBase;
+
+    @Option(
             names = "--record",
             paramLabel = "FILE",
             description = "Also write all traffic to a recording, for \"wirecord explain -f FILE\".")
@@ -103,6 +109,10 @@ public final class ProxyCommand implements Callable<Integer> {
         if (port < 0 || port > 0xffff) {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
         }
+        if (brokerPortBase != null && (brokerPortBase < 1 || brokerPortBase > 0xffff)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--broker-port-base must be between 1 and 65535, but was " + brokerPortBase);
+        }
         CodecRegistry registry = CodecRegistry.load();
         TopicMessages topics = decoding.resolve(registry);
         ExchangeSelector selector = shown.selector(registry, topics, filters);
@@ -111,7 +121,7 @@ public final class ProxyCommand implements Callable<Integer> {
         // The proxy closes first, which passes its in-flight requests to the recording and the printer.
         try (GracefulShutdown shutdown = new GracefulShutdown();
                 LivePrinter live = new LivePrinter(printer, spec.commandLine().getOut(), shutdown);
-                ObservedCluster cluster = tls.forProxy().startProxy(brokers, port)) {
+                ObservedCluster cluster = tls.forProxy().startProxy(brokers, port, brokerPortBase)) {
             if (!topics.isEmpty() || !filters.topics().isEmpty()) {
                 // Listeners run after the client has the response, when it may already use the id on another
                 // connection.

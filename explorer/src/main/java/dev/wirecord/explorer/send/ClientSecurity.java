@@ -90,9 +90,13 @@ public final class ClientSecurity {
         return Broker.connect(address, timeout, this);
     }
 
-    /** Starts a proxy like {@link ObservedCluster#start(String, int, TlsFiles)}. */
-    public ObservedCluster startProxy(String brokers, int port) {
-        return ObservedCluster.open(brokers, port, tls);
+    /**
+     * Starts a proxy like {@link ObservedCluster#start(String, int, TlsFiles)}.
+     *
+     * @param brokerPortBase is added to a broker's node id to get its port; null for the ports after the bootstrap port
+     */
+    public ObservedCluster startProxy(String brokers, int port, @Nullable Integer brokerPortBase) {
+        return ObservedCluster.open(brokers, port, brokerPortBase, tls);
     }
 
     private static String clientId(ClientConfig config) {

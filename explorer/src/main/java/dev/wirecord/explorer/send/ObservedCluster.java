@@ -35,12 +35,15 @@ public final class ObservedCluster implements AutoCloseable {
      * @throws IOException if a key store or trust store cannot be read
      */
     public static ObservedCluster start(String brokers, int port, @Nullable TlsFiles tls) throws IOException {
-        return open(brokers, port, tls == null ? null : tls.context());
+        return open(brokers, port, null, tls == null ? null : tls.context());
     }
 
-    static ObservedCluster open(String brokers, int port, @Nullable SSLContext tls) {
+    static ObservedCluster open(String brokers, int port, @Nullable Integer brokerPortBase, @Nullable SSLContext tls) {
         KafkaProxyBuilder options =
                 KafkaProxy.builder(brokers).address(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        if (brokerPortBase != null) {
+            options.brokerPorts(id -> brokerPortBase + id);
+        }
         if (tls != null) {
             options.clusterTls(tls);
         }

@@ -10,8 +10,11 @@ import dev.wirecord.explorer.json.JsonTexts;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
+import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaServer;
+import dev.wirecord.net.MockBroker;
+import dev.wirecord.oracle.broker.FreePort;
 import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -19,6 +22,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,6 +147,28 @@ class ProxyCommandTest {
                         .out()
                         .lines()
                         .count());
+    }
+
+    @Test
+    void itDerivesBrokerPortsFromNodeIds() throws Exception {
+        int port = FreePort.choose();
+        try (MockBroker kafka = MockBroker.builder().firstBrokerId(7).start()) {
+            command = RunningCommand.start(
+                    "proxy", kafka.address(), "--port", "0", "--broker-port-base", String.valueOf(port - 7));
+            try (KafkaConnection client = KafkaConnection.open(command.await(START))) {
+                assertEquals(
+                        port,
+                        client.send(new MetadataRequestBuilder().build())
+                                .get(60, TimeUnit.SECONDS)
+                                .brokers()
+                                .get(0)
+                                .port());
+            }
+        }
+        assertTrue(Run.of("proxy", "localhost:9092", "--broker-port-base", "65536")
+                .expect(2)
+                .err()
+                .contains("--broker-port-base must be between 1 and 65535, but was 65536"));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntUnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ public final class KafkaProxy implements ScriptedBroker {
     KafkaProxy(
             List<Endpoint> brokers,
             ListenerConfig listener,
+            @Nullable IntUnaryOperator brokerPorts,
             @Nullable SSLContext clusterTls,
             @Nullable SaslLogin clusterSasl,
             boolean passesSaslThrough,
@@ -53,7 +55,8 @@ public final class KafkaProxy implements ScriptedBroker {
             ReleaseCap release) {
         dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
-        server = new ProxyServer(brokers, listener, clusterTls, clusterSasl, passesSaslThrough, dispatcher, release);
+        server = new ProxyServer(
+                brokers, listener, brokerPorts, clusterTls, clusterSasl, passesSaslThrough, dispatcher, release);
     }
 
     /**

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class KafkaProxyBuilder {
 
     private final List<Endpoint> brokers;
     private InetSocketAddress address = ListenerConfig.LOCAL.address();
+    private @Nullable IntUnaryOperator brokerPorts;
     private @Nullable String advertisedHost;
     private @Nullable SSLContext tls;
     private boolean wantsCertificates;
@@ -54,11 +56,24 @@ public final class KafkaProxyBuilder {
     }
 
     /**
-     * Sets the bootstrap address. Each broker gets the next free port above it. By default, and if the port is 0, all
-     * are free ports of the loopback interface.
+     * Sets the bootstrap address. Without {@link #brokerPorts}, each broker gets the next free port above it. By default,
+     * and if the port is 0, all are free ports of the loopback interface.
      */
     public KafkaProxyBuilder address(InetSocketAddress newAddress) {
         address = Objects.requireNonNull(newAddress, "address");
+        return this;
+    }
+
+    /**
+     * Derives each broker's port from its node id, as in {@code brokerPorts(id -> 9200 + id)}. Use it for a gateway that restarts
+     * under running clients: a Java consumer whose port leads to another broker afterwards stops reading, without an exception.
+     *
+     * <p>If a port is in use or invalid, a warning is logged, and responses that name the broker close their connections.
+     *
+     * @param portOfNodeId returns a different port for each node id, between 1 and 65535
+     */
+    public KafkaProxyBuilder brokerPorts(IntUnaryOperator portOfNodeId) {
+        brokerPorts = Objects.requireNonNull(portOfNodeId, "portOfNodeId");
         return this;
     }
 
@@ -239,13 +254,13 @@ public final class KafkaProxyBuilder {
     }
 
     /**
-     * Starts the proxy. On a fixed port it fetches Metadata in the background; otherwise it connects to the cluster
-     * when the first client does.
+     * Starts the proxy. On a fixed port or with {@link #brokerPorts} it lists the brokers in the background, with the client id
+     * {@code wirecord-proxy}; otherwise it connects to the cluster when the first client does.
      *
-     * <p>On a fixed port, brokers get their ports in the order of node ids, so an unchanged cluster has the same ports
-     * after a restart. The client id of that Metadata request is {@code wirecord-proxy}. If the cluster is down, or
-     * needs SASL and there is no {@link #clusterSasl}, the ports open with the first response that names the brokers.
-     * Calling {@link KafkaProxy#broker} before then takes the next port for that broker.
+     * <p>On a fixed port, brokers get their ports in the order of node ids, including those that are down. So an unchanged
+     * cluster has the same ports after a restart. If the cluster is down, or needs SASL and there is no {@link #clusterSasl},
+     * the ports open with the first response that names the brokers. Calling {@link KafkaProxy#broker} before then takes the
+     * next port for that broker. Only {@link #brokerPorts} keeps the ports in every case.
      *
      * <p>The proxy cannot detect a loop through port forwarding or another proxy.
      *
@@ -263,6 +278,7 @@ public final class KafkaProxyBuilder {
         return new KafkaProxy(
                 brokers,
                 listener,
+                brokerPorts,
                 clusterTls,
                 clusterSasl,
                 passesSaslThrough,

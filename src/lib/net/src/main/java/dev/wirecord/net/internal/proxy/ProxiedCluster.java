@@ -11,13 +11,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The ports that stand for the brokers of a cluster. A broker gets one when it is first named, and keeps it. Thread-safe. */
 final class ProxiedCluster {
     private static final int MAX_PORT = (1 << 16) - 1;
 
     private final ListenerConfig first;
+    private final @Nullable IntUnaryOperator brokerPorts;
     private final ProxyPort.Session session;
     private final Executor threads;
     private final List<ProxyPort> all = new ArrayList<>();
@@ -28,9 +34,15 @@ final class ProxiedCluster {
 
     private int nextPort;
 
-    /** Creates a cluster that binds ports upwards from the listener's, or any free ones if that is 0. */
-    ProxiedCluster(ListenerConfig first, ProxyPort.Session session, Executor threads) {
+    /**
+     * Creates a cluster that binds ports upwards from the listener's, or any free ones if that is 0.
+     *
+     * @param brokerPorts returns the port for a node id instead, or null
+     */
+    ProxiedCluster(
+            ListenerConfig first, @Nullable IntUnaryOperator brokerPorts, ProxyPort.Session session, Executor threads) {
         this.first = first;
+        this.brokerPorts = brokerPorts;
         this.session = session;
         this.threads = threads;
         this.nextPort = first.address().getPort();
@@ -52,9 +64,22 @@ final class ProxiedCluster {
                 : byAddress.containsKey(new Endpoint(broker.host(), broker.port()));
     }
 
-    /** Opens ports in the order of node ids, because brokers list each other in no fixed order. */
-    synchronized void addAll(List<BrokerAddress> brokers) {
-        brokers.stream().sorted(Comparator.comparingInt(BrokerAddress::nodeId)).forEach(this::replace);
+    /**
+     * Opens ports in the order of node ids, because brokers list each other in no fixed order.
+     *
+     * @param otherIds brokers whose addresses may be unknown, because they are down
+     */
+    synchronized void addAll(List<BrokerAddress> brokers, Set<Integer> otherIds) {
+        SortedSet<Integer> pending = new TreeSet<>(otherIds);
+        for (BrokerAddress broker : brokers.stream()
+                .sorted(Comparator.comparingInt(BrokerAddress::nodeId))
+                .toList()) {
+            SortedSet<Integer> lower = pending.headSet(broker.nodeId());
+            lower.forEach(this::broker);
+            lower.clear();
+            replace(broker);
+        }
+        pending.forEach(this::broker);
     }
 
     /** Returns the address that clients get for a broker's own. */
@@ -68,19 +93,41 @@ final class ProxiedCluster {
     }
 
     private ProxyPort open(OptionalInt brokerId, List<Endpoint> upstreams) {
+        if (brokerPorts != null && !all.isEmpty()) {
+            // A node without an id must not take the port of a broker that joins later.
+            return openAt(brokerId.isPresent() ? portOf(brokerId.getAsInt(), brokerPorts) : 0, brokerId, upstreams);
+        }
         while (true) {
             try {
-                ProxyPort port = new ProxyPort(brokerId, upstreams, first.at(nextPort), session, threads);
+                ProxyPort port = openAt(nextPort, brokerId, upstreams);
                 nextPort = nextPort == 0 ? 0 : nextPort + 1;
-                all.add(port);
                 return port;
-            } catch (IOException e) {
+            } catch (UncheckedIOException e) {
                 // The port is in use. Only the bootstrap port must be the configured one.
                 if (all.isEmpty() || nextPort == 0 || nextPort == MAX_PORT) {
-                    throw new UncheckedIOException(e.getMessage(), e);
+                    throw e;
                 }
                 nextPort++;
             }
+        }
+    }
+
+    private static int portOf(int brokerId, IntUnaryOperator brokerPorts) {
+        int port = brokerPorts.applyAsInt(brokerId);
+        if (port < 1 || port > MAX_PORT) {
+            throw new IllegalArgumentException(
+                    "the port of broker " + brokerId + " must be between 1 and " + MAX_PORT + ", but was " + port);
+        }
+        return port;
+    }
+
+    private ProxyPort openAt(int number, OptionalInt brokerId, List<Endpoint> upstreams) {
+        try {
+            ProxyPort port = new ProxyPort(brokerId, upstreams, first.at(number), session, threads);
+            all.add(port);
+            return port;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 

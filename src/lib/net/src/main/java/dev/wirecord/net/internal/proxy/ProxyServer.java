@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntUnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ public final class ProxyServer {
     public ProxyServer(
             List<Endpoint> brokers,
             ListenerConfig listener,
+            @Nullable IntUnaryOperator brokerPorts,
             @Nullable SSLContext clusterTls,
             @Nullable SaslLogin clusterSasl,
             boolean passesSaslThrough,
@@ -54,8 +56,8 @@ public final class ProxyServer {
         this.dispatcher = dispatcher;
         this.limits = listener.limits();
         this.clusterTls = clusterTls;
-        cluster = new ProxiedCluster(listener, this::serve, dispatcher.threads());
-        discovery = new ClusterDiscovery(cluster, clusterSasl);
+        cluster = new ProxiedCluster(listener, brokerPorts, this::serve, dispatcher.threads());
+        discovery = new ClusterDiscovery(cluster, clusterSasl, dispatcher.threads());
         versions = new ProxyVersions(dispatcher, release);
         rewriter = new ResponseRewriter(dispatcher, cluster, discovery, versions);
         saslProbe = passesSaslThrough && dispatcher.filters().isPresent() ? new SaslProbe() : null;
@@ -66,8 +68,8 @@ public final class ProxyServer {
             }
         }
         bootstrap = cluster.start(brokers);
-        if (listener.address().getPort() != 0) {
-            discovery.start(new UpstreamConnection(bootstrap, cluster, clusterTls), dispatcher.threads());
+        if (listener.address().getPort() != 0 || brokerPorts != null) {
+            discovery.start(() -> new UpstreamConnection(bootstrap, cluster, clusterTls));
         }
     }
 

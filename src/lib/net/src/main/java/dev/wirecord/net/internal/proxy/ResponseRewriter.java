@@ -70,10 +70,8 @@ final class ResponseRewriter {
         if (unknown.isEmpty()) {
             return replaced;
         }
-        if (exchange.id().apiKey() != ApiKeys.METADATA) {
-            discovery.await();
-        }
-        cluster.addAll(unknown);
+        discovery.await();
+        cluster.addAll(unknown, Set.of());
         return known.replace(exchange, frame);
     }
 

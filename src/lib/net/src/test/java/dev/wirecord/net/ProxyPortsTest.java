@@ -1,0 +1,155 @@
+package dev.wirecord.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.wirecord.kafka.MetadataRequest;
+import dev.wirecord.kafka.MetadataRequestBuilder;
+import dev.wirecord.kafka.MetadataResponse;
+import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.sasl.SaslLogin;
+import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.oracle.broker.FreePort;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The ports of brokers 1 to 3 behind a proxy that starts while some of them are down. */
+class ProxyPortsTest {
+
+    private static final MetadataRequest METADATA = new MetadataRequestBuilder().build();
+    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+    private final int port = freePorts();
+
+    /** Kafka 3.9 lists no fenced brokers, so there the replicas must show them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"3.9", "4.4"})
+    void aBrokerThatIsDownKeepsItsPort(String release) throws Exception {
+        try (MockBroker kafka = cluster().release(release).start()) {
+            if (release.equals("3.9")) {
+                kafka.topic("orders").create(3);
+            }
+            kafka.stopBroker(1);
+            try (KafkaProxy proxy = onFixedPort(kafka).start()) {
+                assertEquals(Map.of(2, port + 2, 3, port + 3), ports(KafkaConnection.to(proxy.address())));
+
+                kafka.startBroker(1);
+                assertEquals(Map.of(1, port + 1, 2, port + 2, 3, port + 3), ports(KafkaConnection.to(proxy.address())));
+                assertEquals(
+                        3, ports(KafkaConnection.to(proxy.broker(1).address())).size());
+            }
+        }
+    }
+
+    @Test
+    void aClientsMetadataWaitsForTheDiscovery() throws Exception {
+        try (MockBroker kafka = cluster().start()) {
+            kafka.stopBroker(1);
+            kafka.on(MetadataRequest.class).forClient("wirecord-proxy").delay(Duration.ofMillis(300));
+            try (KafkaProxy proxy = onFixedPort(kafka).start()) {
+                assertEquals(Map.of(2, port + 2, 3, port + 3), ports(KafkaConnection.to(proxy.address())));
+            }
+        }
+    }
+
+    @Test
+    void theDiscoveryIsRepeatedIfTheClusterWasDown() throws Exception {
+        try (CapturedLog log = new CapturedLog();
+                MockBroker kafka = cluster().start()) {
+            List.of(1, 2, 3).forEach(kafka::stopBroker);
+            try (KafkaProxy proxy = onFixedPort(kafka).start()) {
+                Await.until(
+                        "the discovery to fail over",
+                        () -> log.containing("did not respond to ApiVersions").size() == 2);
+                kafka.startBroker(2);
+
+                assertEquals(Map.of(2, port + 2), ports(KafkaConnection.to(proxy.address())));
+            }
+        }
+    }
+
+    @Test
+    void portsFromNodeIdsNeedNoDiscovery() throws Exception {
+        try (MockBroker kafka =
+                cluster().sasl(SaslUsers.of(Map.of("alice", "secret"))).start()) {
+            kafka.stopBroker(1);
+            try (KafkaProxy proxy =
+                    onFixedPort(kafka).brokerPorts(id -> port + 4 - id).start()) {
+                assertEquals(
+                        Map.of(2, port + 2, 3, port + 1),
+                        ports(KafkaConnection.to(proxy.address()).sasl(SaslLogin.plain("alice", "secret"))));
+            }
+        }
+    }
+
+    @Test
+    void aPortFromANodeIdIsNeverReplacedByAnother() throws Exception {
+        try (CapturedLog log = new CapturedLog();
+                MockBroker kafka = cluster().start();
+                ServerSocket taken = new ServerSocket(port + 1, 1, LOOPBACK);
+                KafkaProxy proxy =
+                        onFixedPort(kafka).brokerPorts(id -> port + id).start();
+                RawClient client = new RawClient(proxy.address())) {
+            assertEquals(List.of(), client.add(1, METADATA).send().readUntilClosed());
+            assertFalse(log.containing(":" + taken.getLocalPort()).isEmpty());
+        }
+    }
+
+    @Test
+    void anInvalidPortIsReported() throws Exception {
+        try (CapturedLog log = new CapturedLog();
+                MockBroker kafka = cluster().start();
+                KafkaProxy proxy =
+                        onFixedPort(kafka).brokerPorts(id -> 65_535 + id).start();
+                RawClient client = new RawClient(proxy.address())) {
+            assertEquals(List.of(), client.add(1, METADATA).send().readUntilClosed());
+            assertFalse(log.containing("the port of broker 1 must be between 1 and 65535, but was 65536")
+                    .isEmpty());
+        }
+    }
+
+    private static MockBrokerBuilder cluster() {
+        return MockBroker.builder().brokers(3).firstBrokerId(1);
+    }
+
+    private KafkaProxyBuilder onFixedPort(MockBroker kafka) {
+        return KafkaProxy.builder(kafka.address()).address(new InetSocketAddress(LOOPBACK, port));
+    }
+
+    private static Map<Integer, Integer> ports(KafkaConnectionBuilder connection) throws Exception {
+        try (KafkaConnection client = connection.open()) {
+            return client.send(METADATA).get(60, TimeUnit.SECONDS).brokers().stream()
+                    .collect(Collectors.toMap(
+                            MetadataResponse.MetadataResponseBroker::nodeId,
+                            MetadataResponse.MetadataResponseBroker::port));
+        }
+    }
+
+    /** Returns the first of four free ports in a row. */
+    private static int freePorts() {
+        return IntStream.generate(FreePort::choose)
+                .limit(100)
+                .filter(first -> isFree(first + 1) && isFree(first + 2) && isFree(first + 3))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, LOOPBACK)) {
+            return socket.isBound();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
