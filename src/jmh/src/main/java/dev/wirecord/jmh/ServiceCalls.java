@@ -26,7 +26,10 @@ public class ServiceCalls {
     private static final int SLOW_CALLS = 200;
 
     /** The JIT shares the cores with client and server, and needs several seconds for either side. */
-    private static final int WARMUP_TURNS = 150;
+    private static final int WARMUP_TURNS = 250;
+
+    /** These turns are longer, because each waits for its handlers twice. */
+    private static final int SLOW_WARMUP_TURNS = 100;
 
     /** Both services, with a handler that responds at once. */
     @State(Scope.Thread)
@@ -76,12 +79,14 @@ public class ServiceCalls {
 
     @Benchmark
     @OperationsPerInvocation(SLOW_CALLS)
+    @Warmup(iterations = SLOW_WARMUP_TURNS)
     public long slowOurs(Slow state) throws InterruptedException {
         return state.ours.callMany(SLOW_CALLS, IN_FLIGHT);
     }
 
     @Benchmark
     @OperationsPerInvocation(SLOW_CALLS)
+    @Warmup(iterations = SLOW_WARMUP_TURNS)
     public long slowBaseline(Slow state) throws InterruptedException {
         return state.grpc.callMany(SLOW_CALLS, IN_FLIGHT);
     }

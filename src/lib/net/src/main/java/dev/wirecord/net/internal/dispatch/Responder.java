@@ -87,8 +87,7 @@ final class Responder {
         if (!queue.complete(request, queued)) {
             return;
         }
-        // While another thread starts to send, the reader handles the next requests, whose responses then share a
-        // write.
+        // While another thread starts to send, the reader completes more responses for the same write.
         boolean expectsMore = hasPipelinedRequests && request.isServedConcurrently();
         if (!expectsMore && ownThreads.contains(Thread.currentThread())) {
             sendReady();
