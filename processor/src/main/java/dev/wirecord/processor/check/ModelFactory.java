@@ -8,7 +8,6 @@ import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.conversion.WrapperComponents;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
-import dev.wirecord.processor.declaration.RecordElements;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.model.Carrier;
@@ -120,7 +119,7 @@ public final class ModelFactory {
                 fields,
                 components,
                 taggedFields,
-                struct.element() != null && RecordElements.isOverloaded(struct.element()),
+                struct.access(),
                 struct.synthetic(),
                 direct);
     }

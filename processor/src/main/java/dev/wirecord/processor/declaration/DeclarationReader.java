@@ -8,6 +8,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.diagnostic.TypeProblem;
+import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import java.util.LinkedHashMap;
@@ -168,6 +169,7 @@ public final class DeclarationReader {
                                 .toList(),
                 new RetiredReader(context, components).read(element),
                 docs.description(),
+                new RecordAccess(RecordElements.isOverloaded(element)),
                 false);
     }
 

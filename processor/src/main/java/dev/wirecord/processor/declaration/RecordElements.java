@@ -10,7 +10,7 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
 /** Finds the members of a record. */
-public final class RecordElements {
+final class RecordElements {
 
     private RecordElements() {}
 
@@ -27,7 +27,7 @@ public final class RecordElements {
     }
 
     /** Returns whether arguments need exactly the components' types to select the canonical constructor. */
-    public static boolean isOverloaded(TypeElement record) {
+    static boolean isOverloaded(TypeElement record) {
         List<ExecutableElement> constructors = ElementFilter.constructorsIn(record.getEnclosedElements());
         return constructors.size() > 1 || constructors.stream().anyMatch(ExecutableElement::isVarArgs);
     }

@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
+import dev.wirecord.processor.model.StructAccess;
 import java.util.List;
 import javax.lang.model.element.TypeElement;
 
@@ -19,6 +20,7 @@ import javax.lang.model.element.TypeElement;
  * @param components all components in order, {@code TaggedFields} among them
  * @param retired the components of its {@code @KafkaRetired} records
  * @param about the documentation of the record
+ * @param access how its values are read, and how it is constructed
  * @param synthetic whether the processor made the struct for a Java type; its record, if any, is private to the codec
  */
 public record StructDeclaration(
@@ -31,6 +33,7 @@ public record StructDeclaration(
         List<FieldDeclaration> components,
         List<FieldDeclaration> retired,
         String about,
+        StructAccess access,
         boolean synthetic) {
 
     /** Hashes the name alone: all fields, and theirs in turn, would take a sixth of the time to compile. */

@@ -8,6 +8,7 @@ import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.conversion.DecimalConversion;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.model.Carrier;
+import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.ScalarType;
 import java.math.BigDecimal;
@@ -116,6 +117,7 @@ final class SyntheticStructs {
                         fields,
                         List.of(),
                         "",
+                        RecordAccess.GENERATED,
                         true));
     }
 

@@ -49,7 +49,7 @@ final class Accessors {
     /** Returns the component's value. */
     CodeBlock javaValue(String record, FieldModel field) {
         CodeBlock value =
-                field.isSelf() ? CodeBlock.of("$N", record) : CodeBlock.of("$N.$N()", record, field.component());
+                field.isSelf() ? CodeBlock.of("$N", record) : Instances.read(owner(field), record, field.component());
         if (!field.isNullAsDefault()) {
             return value;
         }
@@ -58,7 +58,12 @@ final class Accessors {
     }
 
     /** Returns the unknown tagged fields of a record that keeps them; the expression is never null. */
-    static CodeBlock taggedFields(String record, String component) {
+    static CodeBlock taggedFields(StructModel struct, String record) {
+        return CodeBlock.of("emptyIfNull($L)", Instances.read(struct, record, struct.taggedFields()));
+    }
+
+    /** Returns the content of a {@code @KafkaUnknown} record; the expression is never null. */
+    static CodeBlock unknownCase(String record, String component) {
         return CodeBlock.of("emptyIfNull($N.$N())", record, component);
     }
 

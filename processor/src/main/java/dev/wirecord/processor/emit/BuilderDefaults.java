@@ -41,7 +41,7 @@ final class BuilderDefaults {
     }
 
     private CodeBlock argument(StructModel owner, FieldModel field) {
-        return field.isConverted() && owner.overloaded()
+        return field.isConverted() && Instances.needsExactTypes(owner)
                 ? method(field)
                 : Defaults.argument(owner, field, value(field), ClassName.get(List.class));
     }

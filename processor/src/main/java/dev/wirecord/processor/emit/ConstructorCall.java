@@ -52,8 +52,7 @@ final class ConstructorCall {
     }
 
     private static CodeBlock call(StructModel struct, Stream<CodeBlock> arguments) {
-        CodeBlock list = arguments.collect(CodeBlock.joining(",$W"));
-        return struct.isSealedEvent() ? list : CodeBlock.of("new $T($L)", struct.className(), list);
+        return Instances.create(struct, arguments.collect(CodeBlock.joining(",$W")));
     }
 
     private static TypeName type(StructModel struct, String component) {

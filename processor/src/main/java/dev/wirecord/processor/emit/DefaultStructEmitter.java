@@ -47,7 +47,7 @@ final class DefaultStructEmitter {
             conditions.add(accessors.isDefault(field, accessors.javaValue(parameter, field)));
         }
         if (struct.keepsTaggedFields()) {
-            conditions.add(CodeBlock.of("$L.isEmpty()", Accessors.taggedFields(parameter, struct.taggedFields())));
+            conditions.add(CodeBlock.of("$L.isEmpty()", Accessors.taggedFields(struct, parameter)));
         }
         MethodBody body = new MethodBody(new MethodBody.VersionTakers(), List.of(), struct, SplitMethod.Result.NONE);
         returnAll(body.isSplit() ? parts(conditions, body) : conditions, body);

@@ -48,7 +48,7 @@ final class Defaults {
 
     /** Gives the default of a plain field its exact type, if the record has other constructors that it could fit. */
     static CodeBlock argument(StructModel owner, FieldModel field, CodeBlock value, ClassName lists) {
-        if (!owner.overloaded()) {
+        if (!Instances.needsExactTypes(owner)) {
             return value;
         }
         if (field.schema().isNullByDefault()) {

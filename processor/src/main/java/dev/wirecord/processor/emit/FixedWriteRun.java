@@ -61,7 +61,7 @@ final class FixedWriteRun {
             body.statement("out.requireRoom(at, $L)", size + 1);
         }
         put(body, isRun);
-        return CodeBlock.of("$L.$L(out, at)", Accessors.taggedFields(variable, struct.taggedFields()), verb(isRun));
+        return CodeBlock.of("$L.$L(out, at)", Accessors.taggedFields(struct, variable), verb(isRun));
     }
 
     private void put(MethodBody body, boolean isRun) {

@@ -170,7 +170,7 @@ final class NestedStructs {
         if (fallback != null) {
             String name = local("unknown");
             code.beginControlFlow("if ($N instanceof $T $N)", local, fallback.type(), name)
-                    .add(checkTaggedFields(Accessors.taggedFields(name, fallback.component())))
+                    .add(checkTaggedFields(Accessors.unknownCase(name, fallback.component())))
                     .endControlFlow();
         }
         return code.build();

@@ -92,7 +92,7 @@ final class RepresentableEmitter {
             refuseAbsent(field, value, body);
         });
         if (struct.keepsTaggedFields()) {
-            CodeBlock value = Accessors.taggedFields(parameter, struct.taggedFields());
+            CodeBlock value = Accessors.taggedFields(struct, parameter);
             refuse(
                     body,
                     version -> isFlexible.test(version) ? CodeBlock.of("") : CodeBlock.of("!$L.isEmpty()", value),

@@ -77,9 +77,7 @@ final class SealedEmitter {
         if (fallback != null) {
             body.begin("if (value instanceof $T unknown)", fallback.type());
             body.statement(
-                    "return $L.putUnknown(out, at, $L)",
-                    table,
-                    Accessors.taggedFields("unknown", fallback.component()));
+                    "return $L.putUnknown(out, at, $L)", table, Accessors.unknownCase("unknown", fallback.component()));
             body.end();
         }
         body.statement("throw $L.noCode(value)", table);

@@ -62,7 +62,7 @@ final class TaggedWriteEmitter {
     }
 
     private CodeBlock unknown() {
-        return Accessors.taggedFields(variable, struct.taggedFields());
+        return Accessors.taggedFields(struct, variable);
     }
 
     /** Puts the number of fields, given a number for each known field and for the unknown ones. */

@@ -94,7 +94,7 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
                     NestedStructs.NEXT_VERSION);
         });
         if (struct.keepsTaggedFields()) {
-            CodeBlock unknown = Accessors.taggedFields("value", struct.taggedFields());
+            CodeBlock unknown = Accessors.taggedFields(struct, "value");
             reject(
                     body,
                     version -> isFlexible(struct, version) ? NONE : CodeBlock.of("!$L.isEmpty()", unknown),

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param schemaFields the same and the retired fields, in the order of the schema
  * @param components the names of all of the record's components, in the order of its constructor
  * @param taggedFields the component for unknown tagged fields, or null when the record has none
- * @param overloaded whether arguments need exactly the components' types to select the canonical constructor
+ * @param access how its values are read, and how it is constructed
  * @param synthetic whether the struct stands for a Java type; it has no builder, and any record is private to the codec
  * @param direct the conversion of a synthetic struct that has no record, or null
  */
@@ -30,7 +30,7 @@ public record StructModel(
         List<FieldModel> schemaFields,
         List<String> components,
         String taggedFields,
-        boolean overloaded,
+        StructAccess access,
         boolean synthetic,
         @Nullable DirectStruct direct) {
 

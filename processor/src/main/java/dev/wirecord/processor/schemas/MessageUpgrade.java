@@ -8,6 +8,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.ReleaseProblem;
+import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.processor.model.ReleasedMembers;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
@@ -215,6 +216,7 @@ final class MessageUpgrade {
                 components,
                 List.of(),
                 struct.about(),
+                RecordAccess.GENERATED,
                 false);
         ReleasedMembers released = members.getOrDefault(name, ReleasedMembers.NONE);
         ComponentOrder.check(record, released, diagnostics);

@@ -7,6 +7,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schemafile.SchemaAttributes;
 import java.util.ArrayList;
@@ -81,7 +82,17 @@ final class StructReader {
             components.add(FieldReader.taggedFields(owner));
         }
         return new StructDeclaration(
-                null, className, owner.anchor(), name, versions, isCommon, components, List.of(), about, false);
+                null,
+                className,
+                owner.anchor(),
+                name,
+                versions,
+                isCommon,
+                components,
+                List.of(),
+                about,
+                RecordAccess.GENERATED,
+                false);
     }
 
     /** The struct that a field's type names, or null where it names none. One described there is like that around it. */

@@ -3,6 +3,7 @@ package dev.wirecord.processor.emit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.palantir.javapoet.ClassName;
+import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.StructSchema;
 import java.util.HashSet;
@@ -14,7 +15,16 @@ class LocalNamesTest {
     private static LocalNames names(List<String> components) {
         ClassName name = ClassName.get("org.example", "Struct");
         return new LocalNames(new StructModel(
-                StructSchema.of("Struct"), false, name, List.of(), List.of(), components, null, false, false, null));
+                StructSchema.of("Struct"),
+                false,
+                name,
+                List.of(),
+                List.of(),
+                components,
+                null,
+                RecordAccess.GENERATED,
+                false,
+                null));
     }
 
     @Test

@@ -48,7 +48,7 @@ class VersionSpanTest {
                 List.of(fields),
                 List.of(),
                 null,
-                false,
+                RecordAccess.GENERATED,
                 false,
                 null);
     }
