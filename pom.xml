@@ -104,6 +104,8 @@
     <lz4.version>1.11.2</lz4.version>
     <snappy.version>1.1.10.7</snappy.version>
     <zstd.version>1.5.7-17</zstd.version>
+    <lombok.version>1.18.48</lombok.version>
+    <mapstruct.version>1.6.3</mapstruct.version>
     <!-- the version that kafka_2.13 brings log4j-core in -->
     <log4j.version>2.25.5</log4j.version>
     <netty.version>4.2.21.Final</netty.version>

@@ -11,11 +11,13 @@ class Input {
   //^ [MisplacedAnnotation] @KafkaEnum applies only to an enum. Move it there, or remove it.
 
     @KafkaCode(0) record Alone() {}
-  //^ [MisplacedAnnotation] @KafkaCode applies only to an enum constant, or a record that implements a sealed interface. Move it there, or remove it.
+  //^ [MisplacedAnnotation] @KafkaCode applies only to an enum constant, or a record or class that implements a sealed interface. Move it there, or remove it.
 
     @KafkaUnknown int field;
-  //^ [MisplacedAnnotation] @KafkaUnknown applies only to an enum constant, or a record that implements a sealed interface. Move it there, or remove it.
+  //^ [MisplacedAnnotation] @KafkaUnknown applies only to an enum constant, or a record or class that implements a sealed interface. Move it there, or remove it.
 
-    @KafkaRetired record Retired() {}
-  //^ [MisplacedAnnotation] @KafkaRetired applies only to a record nested in the message or struct that had the fields. Move it there, or remove it.
+    interface Names {
+        @KafkaRetired record Retired() {}
+      //^ [MisplacedAnnotation] @KafkaRetired applies only to a record nested in the message or struct that had the fields. Move it there, or remove it.
+    }
 }

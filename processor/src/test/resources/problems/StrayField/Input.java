@@ -7,21 +7,26 @@ import dev.wirecord.annotation.MessageType;
 class Input {
 
     @KafkaField(versions = "1+")
- // ^ [StrayField] @KafkaField works only on components of records, and timeoutMs is a field of a class. Move it to a component.
-    int timeoutMs;
+ // ^ [StrayField] @KafkaField works only on fields that are stored, but timeoutMs is transient. Remove the annotation, or move it to a component or an instance field.
+    transient int timeoutMs;
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
     record QuotaRequest(int id) {
 
         @KafkaField
-     // ^ [StrayField] @KafkaField works only on components of records, and DEFAULT_ID is a static field. Move it to a component.
+     // ^ [StrayField] @KafkaField works only on fields that are stored, but DEFAULT_ID is static. Remove the annotation, or move it to a component or an instance field.
         static final int DEFAULT_ID = 1;
     }
 
     enum Mode {
         @KafkaField
-     // ^ [StrayField] @KafkaField works only on components of records, and ON is a static field. Move it to a component.
+     // ^ [StrayField] @KafkaField works only on fields that are stored, but ON is static. Remove the annotation, or move it to a component or an instance field.
         ON
+    }
+
+    static class UsedInAnotherEvent {
+        @KafkaField(tag = 0)
+        int id;
     }
 
     record UsedInSomeOtherModule(@KafkaField(versions = "1+") int id) {}

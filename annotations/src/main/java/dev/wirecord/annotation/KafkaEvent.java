@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares a record that is stored in a topic. It is shorthand for {@code @KafkaMessage(type = DATA, versions = "1",
+ * Declares a record or class that is stored in a topic. It is shorthand for {@code @KafkaMessage(type = DATA, versions = "1",
  * flexible = "0+")} with Java's defaults instead of Kafka's. At every depth:
  *
  * <ul>
@@ -23,8 +23,13 @@ import java.lang.annotation.Target;
  * record Order(Long id, String source, int count, @KafkaField(tag = 0) String note) {}
  * }</pre>
  *
- * <p>For several event types in one topic, annotate a sealed interface of records, each with a {@link KafkaCode}. Its schema
+ * <p>For several event types in one topic, annotate a sealed interface of records or classes, each with a {@link KafkaCode}. Its schema
  * and bytes are those of a record with one required component, {@code value}, of that interface.
+ *
+ * <p>An event may be or contain a concrete class, such as a bean or a Lombok class. Its non-static, non-transient fields,
+ * including inherited ones, are encoded like the components of a record, in the order of their names in the schema. They
+ * are read with getters, and set with setters or a constructor whose parameters have their names. Decoding sets every
+ * field, also to null, and creates mutable collections. Encoding rejects an instance of a subclass.
  *
  * <p>The outermost annotation decides the bytes of a record. An event must not be a part of a {@link KafkaMessage}.
  *

@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Describes how a record component is encoded. A component without the annotation is a field of every version.
+ * Describes how a record component, or a field of a class in an event, is encoded. One without the annotation is a field of every version.
  *
  * <p>In a version that lacks the field, reading returns its default. Writing is an error unless the field holds its
  * default or is {@link #ignorable()}.
@@ -35,7 +35,7 @@ public @interface KafkaField {
     String tagged() default "";
 
     /**
-     * The field's tag. The tags of a struct run from 0 without gaps; -1 means that the field has no tag.
+     * The field's tag. The tags of a struct run from 0 without gaps, except in a class; -1 means that the field has no tag.
      *
      * @see KafkaRetired
      */

@@ -21,7 +21,8 @@ import java.lang.annotation.Target;
  * <p>The codec skips the value of a retired field. It never writes a retired tag, and writes the default of an untagged
  * field. The schema keeps the field, so no other field can take its tag or position.
  *
- * <p>An untagged retired field needs a default that its type accepts.
+ * <p>An untagged retired field needs a default that its type accepts. In a class, its name is its position, so it has
+ * no {@code after}.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -12,6 +12,7 @@ import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.emit.CodecEmitter;
 import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.processor.model.StructModel;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
@@ -27,7 +28,6 @@ import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
@@ -47,6 +47,7 @@ public final class CodecProcessor extends AbstractProcessor {
     private final CompiledTypes compiled = new CompiledTypes();
     private final Reporter reporter = new Reporter(compiled::has);
     private CompanionWriter companions;
+    private TypeElement awaitingLombok;
 
     /** For javac, which makes the instance itself. */
     public CodecProcessor() {}
@@ -87,6 +88,11 @@ public final class CodecProcessor extends AbstractProcessor {
                 processStruct(type);
             }
         }
+        // Lombok starts another round itself, but only under javac, and only if it is enabled.
+        if (awaitingLombok != null && !wroteCodec) {
+            companions.requestRound(awaitingLombok, "_WirecordLombokRound");
+        }
+        awaitingLombok = null;
         // A message that is still waiting may share these records, and then decides their builders.
         if (waiting.isEmpty() || round.processingOver()) {
             provisional.forEach(companions::add);
@@ -138,8 +144,11 @@ public final class CodecProcessor extends AbstractProcessor {
 
     /** Returns whether a codec was written. */
     private boolean processMessage(TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(elements());
+        MessagePipeline pipeline = new MessagePipeline(elements(), compiled);
         MessageModel message = pipeline.run(type).orElse(null);
+        if (pipeline.awaitsLombok()) {
+            awaitingLombok = type;
+        }
         pipeline.records().forEach(record -> inMessages.add(record.toString()));
         if (!isOver(pipeline, type, /* reportsProblems= */ true) || message == null || message.isRetired()) {
             return false;
@@ -147,14 +156,15 @@ public final class CodecProcessor extends AbstractProcessor {
         TypeSpec.Builder codec = new Suppressions(elements()).add(CodecEmitter.emit(message), message.structs());
         writer().write(message.codecName(), codec, type);
         message.structs().stream()
-                .filter(struct -> !struct.synthetic() && !struct.isSealedEvent())
+                .filter(struct ->
+                        !struct.synthetic() && !struct.isSealedEvent() && struct.access() instanceof RecordAccess)
                 .forEach(MessageAnnotations.affectsStructs(type) ? provisional::add : companions::add);
         return true;
     }
 
     /** A record that no message of this compilation uses may be used by one of another. */
     private void processStruct(TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(elements());
+        MessagePipeline pipeline = new MessagePipeline(elements(), compiled);
         Optional<StructModel> model = pipeline.runStruct(type);
         // In a message it has been checked with that message's versions and adapters.
         if (isOver(pipeline, type, !inMessages.contains(type.toString()))) {
@@ -183,14 +193,13 @@ public final class CodecProcessor extends AbstractProcessor {
     private void reportStrays(RoundEnvironment round) {
         Diagnostics diagnostics = new Diagnostics();
         for (Element field : round.getElementsAnnotatedWith(KafkaField.class)) {
-            Element owner = field.getEnclosingElement();
             boolean isStatic = field.getModifiers().contains(Modifier.STATIC);
-            if (isStatic || owner.getKind() != ElementKind.RECORD) {
+            if (isStatic || field.getModifiers().contains(Modifier.TRANSIENT)) {
                 diagnostics.report(
                         DeclarationReader.anchor(field, KafkaField.class),
                         Problem.STRAY_FIELD,
                         field.getSimpleName(),
-                        isStatic ? "static field" : "field of a class");
+                        isStatic ? "static" : "transient");
             }
         }
         reporter.print(diagnostics, processingEnv.getMessager());

@@ -64,21 +64,21 @@ final class CompanionWriter {
         } else {
             deferred.addAll(added);
             if (!wroteCodec) {
-                requestRound(added.get(0));
+                requestRound(record(added.get(0)), "_WirecordRound");
             }
         }
         added.clear();
     }
 
     /** Writes an empty class. Without a new file the next round is the last, in which javac warns about new sources. */
-    private void requestRound(StructModel struct) {
-        ClassName name = struct.generatedName("_WirecordRound");
+    void requestRound(TypeElement origin, String suffix) {
+        ClassName name = StructModel.generatedName(ClassName.get(origin), suffix);
         writer.write(
                 name,
                 TypeSpec.classBuilder(name)
                         .addModifiers(Modifier.FINAL)
-                        .addJavadoc("Triggers the annotation processing round that generates builders.\n"),
-                record(struct));
+                        .addJavadoc("Triggers the annotation processing round that generates the remaining classes.\n"),
+                origin);
     }
 
     private void writeCompanions(StructModel struct) {

@@ -10,19 +10,31 @@ import javax.lang.model.element.ElementKind;
 final class CompiledTypes {
 
     private final Set<String> names = new HashSet<>();
+    private final Set<String> latest = new HashSet<>();
 
     /** Notes what has come with a round. */
     void add(RoundEnvironment round) {
-        round.getRootElements().forEach(root -> names.add(root.toString()));
+        latest.clear();
+        round.getRootElements().forEach(root -> latest.add(root.toString()));
+        names.addAll(latest);
+    }
+
+    /** Returns whether the element has come with the current round. */
+    boolean isNew(Element element) {
+        return latest.contains(topLevel(element));
     }
 
     /** Whether the element, or the top-level type around it, is compiled here. */
     boolean has(Element element) {
+        return names.contains(topLevel(element));
+    }
+
+    private static String topLevel(Element element) {
         Element top = element;
         while (top.getEnclosingElement() != null && top.getEnclosingElement().getKind() != ElementKind.PACKAGE) {
             top = top.getEnclosingElement();
         }
-        return names.contains(top.toString());
+        return top.toString();
     }
 
     /** The same for what is said of a module or package, which is for every compilation that has a part of it. */

@@ -17,8 +17,8 @@ import javax.lang.model.util.Elements;
 record ListedMessage(
         TypeElement type, MessageModel model, MessageDeclaration declaration, boolean isComplete, boolean isPending) {
 
-    static ListedMessage read(Elements elements, TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(elements);
+    static ListedMessage read(Elements elements, CompiledTypes compiled, TypeElement type) {
+        MessagePipeline pipeline = new MessagePipeline(elements, compiled);
         MessageModel model = pipeline.run(type).orElse(null);
         if (model == null) {
             return new ListedMessage(type, null, null, false, pipeline.isUnresolved());

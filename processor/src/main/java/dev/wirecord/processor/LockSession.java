@@ -1,11 +1,13 @@
 package dev.wirecord.processor;
 
 import dev.wirecord.processor.declaration.MessageAnnotations;
+import dev.wirecord.processor.diagnostic.ClassProblem;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.lock.WireLock;
+import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.util.Collections;
@@ -62,6 +64,13 @@ final class LockSession {
         options.validate(anchor, diagnostics);
         String file = options.file();
         if (file == null) {
+            messages.stream()
+                    .filter(message -> message.model().structs().stream()
+                            .anyMatch(struct -> struct.access() instanceof ClassAccess))
+                    .forEach(message -> diagnostics.report(
+                            SourceAnchor.at(message.type()),
+                            ClassProblem.CLASS_WITHOUT_LOCK,
+                            message.type().getSimpleName()));
             return;
         }
         WireLock found = new WireLock(file, anchor, diagnostics);

@@ -1,5 +1,6 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.check.MessageChecks;
 import dev.wirecord.processor.check.ModelFactory;
@@ -7,6 +8,7 @@ import dev.wirecord.processor.declaration.DeclarationReader;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.processor.diagnostic.ClassProblem;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
@@ -22,24 +24,29 @@ import javax.lang.model.util.Elements;
 final class MessagePipeline {
 
     private final Elements elements;
+    private final CompiledTypes compiled;
     private final Diagnostics diagnostics = new Diagnostics();
     private MessageDeclaration declaration;
     private Set<TypeElement> records = Set.of();
     private boolean unresolved;
+    private boolean awaitsLombok;
 
-    MessagePipeline(Elements elements) {
+    MessagePipeline(Elements elements, CompiledTypes compiled) {
+        this.compiled = compiled;
         this.elements = elements;
     }
 
     /** Declares, checks and models a message; empty when there are problems, or a type is still to come. */
     Optional<MessageModel> run(TypeElement type) {
-        if (!MessageAnnotations.isSealedEvent(type) && !isRecord(type, MessageAnnotations.of(type), "message")) {
+        if (!isMessageType(type)) {
             return Optional.empty();
         }
         DeclarationReader reader = new DeclarationReader(elements, diagnostics, type);
         declaration = reader.readMessage();
         records = reader.records();
-        unresolved = reader.isUnresolved();
+        // Whether Lombok runs before or after this processor, the members that it adds are visible from the next round.
+        awaitsLombok = reader.lombokClasses().stream().anyMatch(compiled::isNew);
+        unresolved = reader.isUnresolved() || awaitsLombok;
         if (!unresolved) {
             MessageChecks.check(declaration, diagnostics);
         }
@@ -48,7 +55,8 @@ final class MessagePipeline {
 
     /** Declares, checks and models a record that occurs in messages; empty as for {@link #run}. */
     Optional<StructModel> runStruct(TypeElement type) {
-        if (!isRecord(type, KafkaStruct.class, "struct")) {
+        // A class has no builder, and its fields have a meaning only in an event.
+        if (DeclarationReader.isConcreteClass(type) || !isRecord(type, KafkaStruct.class, "struct")) {
             return Optional.empty();
         }
         DeclarationReader reader = new DeclarationReader(elements, diagnostics, type);
@@ -62,6 +70,21 @@ final class MessagePipeline {
 
     private boolean isGood() {
         return !unresolved && diagnostics.isClean();
+    }
+
+    private boolean isMessageType(TypeElement type) {
+        if (!MessageAnnotations.isEvent(type) || type.getKind() != ElementKind.CLASS) {
+            return MessageAnnotations.isSealedEvent(type) || isRecord(type, MessageAnnotations.of(type), "message");
+        }
+        if (!DeclarationReader.isConcreteClass(type)) {
+            diagnostics.report(
+                    DeclarationReader.anchor(type, KafkaEvent.class),
+                    ClassProblem.CLASS_SHAPE,
+                    type.getSimpleName(),
+                    "is abstract",
+                    "Move @KafkaEvent to each subclass or, for several event types in one topic, to a sealed interface that they implement");
+        }
+        return DeclarationReader.isConcreteClass(type);
     }
 
     private boolean isRecord(TypeElement type, Class<?> annotation, String role) {
@@ -99,6 +122,11 @@ final class MessagePipeline {
     /** Whether a type or a constant that the record names does not exist: it may come with the next round. */
     boolean isUnresolved() {
         return unresolved;
+    }
+
+    /** Returns whether the message is unresolved because Lombok is yet to change one of its classes. */
+    boolean awaitsLombok() {
+        return awaitsLombok;
     }
 
     private static String kind(TypeElement type) {

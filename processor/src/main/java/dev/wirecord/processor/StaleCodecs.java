@@ -64,11 +64,11 @@ final class StaleCodecs {
         if (lastModified(StandardLocation.SOURCE_OUTPUT, ClassName.get(type).topLevelClassName(), ".java") > 0) {
             return false;
         }
-        MessagePipeline pipeline = new MessagePipeline(elements);
+        MessagePipeline pipeline = new MessagePipeline(elements, compiled);
         Optional<MessageModel> model = pipeline.run(type);
         // An error must be reported. A missing type is left to the build tool, which recompiles the classes that use
         // it.
-        return model.map(this::isStale).orElse(!pipeline.isUnresolved());
+        return model.map(this::isStale).orElse(!pipeline.isUnresolved() || pipeline.awaitsLombok());
     }
 
     private boolean isStale(MessageModel message) {

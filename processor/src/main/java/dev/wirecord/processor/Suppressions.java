@@ -4,6 +4,7 @@ import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.processor.declaration.Nullness;
+import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.ArrayList;
@@ -42,12 +43,14 @@ final class Suppressions {
         boolean converts =
                 named.stream().flatMap(struct -> struct.fields().stream()).anyMatch(FieldModel::isConverted);
         boolean splits = named.stream().anyMatch(StructModel::isWide);
+        boolean hasClass = named.stream().anyMatch(struct -> struct.access() instanceof ClassAccess);
         // The references of an event can be null without @Nullable.
         boolean hasImpliedNull = named.stream()
                 .flatMap(struct -> struct.fields().stream())
                 .anyMatch(field ->
                         !field.javaNullable().isNone() && !field.javaType().isAnnotated());
-        if ((converts || splits || hasImpliedNull) && records.stream().anyMatch(Nullness::isMarked)) {
+        if ((converts || splits || hasImpliedNull || hasClass)
+                && records.stream().anyMatch(Nullness::isMarked)) {
             // Whether a wire value is null depends on the version, which nullness checkers cannot follow.
             // Nor can they follow the variables of a split method, which are fields.
             warnings.addAll(List.of("NullAway", "nullness"));
@@ -63,7 +66,7 @@ final class Suppressions {
     private static Stream<ClassName> classes(StructModel struct) {
         Stream<ClassName> converted =
                 struct.fields().stream().flatMap(field -> field.conversion().userClasses().stream());
-        return struct.synthetic() ? converted : Stream.concat(Stream.of(struct.className()), converted);
+        return struct.synthetic() ? converted : Stream.concat(struct.declaringClasses().stream(), converted);
     }
 
     private boolean isDeprecated(TypeElement record) {

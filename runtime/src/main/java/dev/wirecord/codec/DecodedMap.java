@@ -31,6 +31,11 @@ final class DecodedMap<K, V> implements Map<K, V>, Serializable {
         this.complete = true;
     }
 
+    /** Returns the map that this one wraps, for a caller that takes ownership of it. */
+    Map<K, V> backingMap() {
+        return entries();
+    }
+
     private Map<K, V> entries() {
         if (!complete) {
             complete = true;

@@ -69,7 +69,11 @@ public final class ValueWriter {
                 .sorted(Comparator.comparingInt(FieldSchema::tag))
                 .toList();
         out.writeUnsignedVarint(written.size() + values.unknownTags().size());
+        int nextUnknown = 0;
         for (FieldSchema field : written) {
+            // The tags of a class can have gaps, which later releases may fill.
+            unknownTags(values, nextUnknown, field.tag());
+            nextUnknown = field.tag();
             int start = out.beginTaggedField(field.tag());
             Object value = values.get(field.name());
             if (field.type() instanceof StructSchema && field.isNullable(version)) {
@@ -78,11 +82,16 @@ public final class ValueWriter {
             value(field.type(), value, true);
             out.endTaggedField(start);
         }
-        // Known tags count up from 0 without gaps, so the unknown ones follow them.
+        unknownTags(values, nextUnknown, Long.MAX_VALUE);
+    }
+
+    private void unknownTags(FieldValues values, long from, long to) {
         values.unknownTags().forEach((tag, data) -> {
-            int start = out.beginTaggedField(tag);
-            out.writeRaw(data);
-            out.endTaggedField(start);
+            if (Integer.toUnsignedLong(tag) >= from && Integer.toUnsignedLong(tag) < to) {
+                int start = out.beginTaggedField(tag);
+                out.writeRaw(data);
+                out.endTaggedField(start);
+            }
         });
     }
 

@@ -14,7 +14,7 @@ public final class Events {
 
     /** Returns whether the message was declared with {@code @KafkaEvent}. */
     public static boolean isEvent(MessageSchema message) {
-        return MessageAbout.isEvent(message);
+        return MessageAbout.isEvent(message.about());
     }
 
     /**

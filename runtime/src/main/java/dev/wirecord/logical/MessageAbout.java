@@ -29,8 +29,8 @@ public final class MessageAbout {
     }
 
     /** Returns whether the message was declared with {@code @KafkaEvent}. */
-    static boolean isEvent(MessageSchema message) {
-        return message.about().endsWith(EVENT);
+    public static boolean isEvent(String about) {
+        return about.endsWith(EVENT);
     }
 
     /** Returns the draft version, or {@link Versions#NONE}; empty if the text has no marker, as in earlier releases. */

@@ -64,9 +64,17 @@ final class SomeTaggedFields extends TaggedFields {
 
     @Override
     public int put(Output out, int start, int knownTags) {
+        return put(out, start, 0, knownTags, -1);
+    }
+
+    @Override
+    public int put(Output out, int start, int known, int first, int last) {
         int at = start;
         for (TaggedField field : this) {
-            if (Integer.compareUnsigned(field.tag(), knownTags) < 0) {
+            if (Integer.compareUnsigned(field.tag(), known) < 0 || Integer.compareUnsigned(field.tag(), last) > 0) {
+                continue;
+            }
+            if (Integer.compareUnsigned(field.tag(), first) < 0) {
                 throw InvalidValueException.of(
                         "the unknown tagged fields hold tag " + field.tag() + ", which the struct has a field for");
             }

@@ -104,6 +104,19 @@ public sealed class TaggedFields implements Iterable<TaggedField>, Serializable 
     }
 
     /**
+     * Writes the fields of one gap between known tags, for a struct whose tags are not contiguous.
+     *
+     * @param known the first of the known tags that precede the gap
+     * @param first the first tag of the gap
+     * @param last the last tag of the gap, unsigned
+     * @return the index after the fields
+     * @throws InvalidValueException if one of the fields has one of those known tags
+     */
+    public int put(Output out, int at, int known, int first, int last) {
+        return at;
+    }
+
+    /**
      * Returns whether the fields may be written in a flexible version: whether they were not read in a higher one. A tag
      * exists from some version on, so its readers reject it in lower ones. {@code equals} ignores the version.
      */

@@ -7,7 +7,6 @@ import dev.wirecord.processor.declaration.RetiredPositions;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.TypeProblem;
-import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.Versions;
 import java.util.HashMap;
 import java.util.Map;
@@ -64,10 +63,10 @@ final class RetiredCheck implements MessageCheck {
             Diagnostics diagnostics) {
         String name = field.after().value();
         Optional<FieldDeclaration> predecessor = RetiredPositions.predecessor(field, struct);
-        if (isAlwaysTagged(field)) {
+        if (field.isAlwaysTagged()) {
             report(field, "it is tagged in all of its versions", "Remove `after`", diagnostics);
         } else if (!name.isEmpty()
-                && predecessor.filter(RetiredCheck::hasPosition).isEmpty()) {
+                && predecessor.filter(FieldDeclaration::hasPosition).isEmpty()) {
             String reason = struct.className().simpleName() + " has no untagged component \"" + name + "\"";
             report(field, reason, NAME_PREDECESSOR, diagnostics);
         } else if (!RetiredPositions.isPlaced(field, struct)) {
@@ -83,17 +82,6 @@ final class RetiredCheck implements MessageCheck {
                         diagnostics);
             }
         }
-    }
-
-    private static boolean hasPosition(FieldDeclaration field) {
-        return !isAlwaysTagged(field) && field.type().carrier() != Carrier.TAGGED_FIELDS;
-    }
-
-    private static boolean isAlwaysTagged(FieldDeclaration field) {
-        return field.tag().written()
-                && Ranges.read(field.tagged())
-                        .orElse(Versions.ALL)
-                        .contains(Ranges.read(field.versions()).orElse(Versions.NONE));
     }
 
     private static void checkElements(FieldDeclaration set, Diagnostics diagnostics) {

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.check;
 
+import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Ranges;
@@ -20,8 +21,11 @@ final class TagCheck implements MessageCheck {
 
     @Override
     public void check(MessageDeclaration message, Diagnostics diagnostics) {
+        // Its schema may have been exported from classes.
+        boolean isImportedEvent =
+                message.isImported() && MessageAbout.isEvent(message.body().about());
         for (StructDeclaration struct : Structs.of(message)) {
-            checkNumbers(struct, diagnostics);
+            checkNumbers(struct, struct.allowsTagGaps() || isImportedEvent, diagnostics);
             for (FieldDeclaration field : tagged(struct)) {
                 Ranges.read(message.flexible())
                         .ifPresent(flexible -> checkVersions(field, message, flexible, diagnostics));
@@ -29,7 +33,7 @@ final class TagCheck implements MessageCheck {
         }
     }
 
-    private static void checkNumbers(StructDeclaration struct, Diagnostics diagnostics) {
+    private static void checkNumbers(StructDeclaration struct, boolean allowsGaps, Diagnostics diagnostics) {
         Map<Integer, FieldDeclaration> taken = new TreeMap<>();
         long next = nextTag(struct);
         // Retired fields first, so that a reused tag is reported at the new field.
@@ -55,7 +59,9 @@ final class TagCheck implements MessageCheck {
                 }
             }
         }
-        checkGaps(struct, taken, diagnostics);
+        if (!allowsGaps) {
+            checkGaps(struct, taken, diagnostics);
+        }
     }
 
     /** Reports each tag above a gap, with the nearest gap below it. */

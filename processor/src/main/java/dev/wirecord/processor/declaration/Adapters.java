@@ -52,10 +52,14 @@ final class Adapters {
 
     /** Returns what to use for a type without an encoding. It names a listed adapter that may have been meant for it. */
     String hintFor(TypeMirror type) {
+        return listedHint(type).orElseGet(() -> TypeHints.forType(type));
+    }
+
+    /** Returns the hint for a listed adapter that may have been meant for a type, but fails to convert it. */
+    Optional<String> listedHint(TypeMirror type) {
         return custom().flatMap(each ->
                         each.defectFor(type).map(defect -> TypeHints.forListed(name(each), defect, type)).stream())
-                .findFirst()
-                .orElseGet(() -> TypeHints.forType(type));
+                .findFirst();
     }
 
     /** Returns the matcher for the types in a component; empty if its own adapter is unresolved or matches nothing. */

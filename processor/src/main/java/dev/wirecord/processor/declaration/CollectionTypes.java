@@ -55,11 +55,12 @@ final class CollectionTypes {
                 element);
     }
 
-    static JavaType set(TypeName name, JavaType element) {
+    static JavaType set(TypeName name, JavaType element, ReadContext context, TypeUse use) {
         if (!element.isSupported()) {
             return element.within(name);
         }
         if (element.carrier() == Carrier.STRUCT && isElement(element)) {
+            ClassChecks.checkSetElement(context, element, use);
             JavaType list = listOf(element);
             return list.convertedBy(new StructSetConversion(name, list.conversion()));
         }

@@ -33,8 +33,8 @@ final class ComponentReader {
         return read(component, name, docs.param(name));
     }
 
-    /** Reads a component that diagnostics call {@code label}. */
-    FieldDeclaration read(RecordComponentElement component, String label, String about) {
+    /** Reads a component, or the field of a class, that diagnostics call {@code label}. */
+    FieldDeclaration read(Element component, String label, String about) {
         String name = component.getSimpleName().toString();
         Element field = RecordElements.fieldBehind(component);
         AnnotationReader annotation = context.annotation(field, KafkaField.class);

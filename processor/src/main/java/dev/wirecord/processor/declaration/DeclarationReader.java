@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
@@ -70,6 +71,16 @@ public final class DeclarationReader {
     /** Whether something of what was read names a type or a constant that does not exist, or not yet. */
     public boolean isUnresolved() {
         return context.isUnresolved();
+    }
+
+    /** Returns the classes that were read and whose members Lombok may change. */
+    public Set<TypeElement> lombokClasses() {
+        return context.lombokClasses();
+    }
+
+    /** Returns whether a type is a class that can be an event or a part of one. */
+    public static boolean isConcreteClass(TypeElement type) {
+        return ClassHierarchy.isConcrete(type);
     }
 
     /** Returns the records that were read, including the root. */
@@ -142,19 +153,22 @@ public final class DeclarationReader {
         NestedMessages.check(context, adapters, element, use);
         if (MessageAnnotations.isSealedEvent(element)) {
             // The field's type is the interface again, and cycles are detected there.
-            structs.put(element, declare(element));
+            structs.put(element, declare(element, use));
         } else if (!structs.containsKey(element)) {
-            context.inside(element, use, () -> declare(element)).ifPresent(struct -> structs.put(element, struct));
+            context.inside(element, use, () -> declare(element, use)).ifPresent(struct -> structs.put(element, struct));
         }
         return JavaType.struct(ClassName.get(element), structs.get(element));
     }
 
-    private StructDeclaration declare(TypeElement element) {
+    private StructDeclaration declare(TypeElement element, SourceAnchor use) {
         AnnotationReader struct = context.annotation(element, KafkaStruct.class);
         AnnotationReader message = context.message(element);
         ParamDocs docs = ParamDocs.parse(
                 context.elements().getDocComment(element),
                 reference -> PlainJavadoc.constant(context.elements(), element, reference));
+        StructMembers members = element.getKind() == ElementKind.CLASS
+                ? new ClassReader(context, components).read(element, use)
+                : recordMembers(element, docs);
         return new StructDeclaration(
                 element,
                 ClassName.get(element),
@@ -162,15 +176,22 @@ public final class DeclarationReader {
                 (message.isPresent() ? message : struct).text("name", names.of(element)),
                 struct.text("versions", "0+"),
                 struct.flag("common").value(),
+                members.components(),
+                members.retired(),
+                docs.description(),
+                members.access(),
+                false);
+    }
+
+    private StructMembers recordMembers(TypeElement element, ParamDocs docs) {
+        return new StructMembers(
                 MessageAnnotations.isSealedEvent(element)
                         ? List.of(eventValue(element))
                         : element.getRecordComponents().stream()
                                 .map(component -> components.read(component, docs))
                                 .toList(),
                 new RetiredReader(context, components).read(element),
-                docs.description(),
-                new RecordAccess(RecordElements.isOverloaded(element)),
-                false);
+                new RecordAccess(RecordElements.isOverloaded(element)));
     }
 
     /** Declares the only field of a sealed event: a required component of the interface's type. */

@@ -4,7 +4,9 @@ import dev.wirecord.annotation.WireType;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.EntityType;
+import dev.wirecord.schema.Versions;
 
 /**
  * A component of a record, as written. Ranges are texts that nobody has read yet.
@@ -46,4 +48,41 @@ public record FieldDeclaration(
         Located<EntityType> entityType,
         Located<String> after,
         String about,
-        LogicalType logicalType) {}
+        LogicalType logicalType) {
+
+    /** Returns whether the field is tagged in all of its versions. */
+    public boolean isAlwaysTagged() {
+        return tag.written()
+                && Ranges.read(tagged)
+                        .orElse(Versions.ALL)
+                        .contains(Ranges.read(versions).orElse(Versions.NONE));
+    }
+
+    /** Returns whether the field is untagged in some version. */
+    public boolean hasPosition() {
+        return !isAlwaysTagged() && type.carrier() != Carrier.TAGGED_FIELDS;
+    }
+
+    /** Returns a copy of a retired field with its position and its documentation. */
+    FieldDeclaration placed(Located<String> position, String documentation) {
+        return new FieldDeclaration(
+                component,
+                anchor,
+                type,
+                struct,
+                name,
+                versions,
+                flexible,
+                tagged,
+                tag,
+                nullable,
+                defaultValue,
+                ignorable,
+                mapKey,
+                wireType,
+                entityType,
+                position,
+                documentation,
+                logicalType);
+    }
+}

@@ -44,7 +44,7 @@ public final class Nullness {
      */
     public static Set<String> nullableMembers(TypeElement record) {
         // Depending on its targets, the annotation lands on the component, field, accessor or constructor parameter.
-        return Stream.concat(record.getRecordComponents().stream(), record.getEnclosedElements().stream())
+        return Stream.concat(RecordElements.components(record).stream(), record.getEnclosedElements().stream())
                 .flatMap(member -> declarations(record, member))
                 .filter(element -> isNullable(element) || isNullableType(element.asType()))
                 .map(element -> element.getSimpleName().toString())
@@ -57,7 +57,7 @@ public final class Nullness {
             return Stream.of(member);
         }
         boolean isCanonical = member.getKind() == ElementKind.CONSTRUCTOR
-                && types(executable.getParameters()).equals(types(record.getRecordComponents()));
+                && types(executable.getParameters()).equals(types(RecordElements.components(record)));
         return isCanonical ? executable.getParameters().stream() : Stream.empty();
     }
 

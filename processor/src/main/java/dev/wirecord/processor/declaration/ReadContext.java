@@ -6,6 +6,7 @@ import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.ProblemType;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -29,6 +30,7 @@ final class ReadContext {
     private final Diagnostics diagnostics;
     private final TypeElement root;
     private final Set<TypeElement> open = new HashSet<>();
+    private final Set<TypeElement> lombokClasses = new HashSet<>();
     private final boolean isEvent;
     private boolean unresolved;
 
@@ -89,6 +91,15 @@ final class ReadContext {
         return unresolved;
     }
 
+    /** Notes classes whose members Lombok may change. */
+    void noteLombok(List<TypeElement> classes) {
+        lombokClasses.addAll(classes);
+    }
+
+    Set<TypeElement> lombokClasses() {
+        return Set.copyOf(lombokClasses);
+    }
+
     void report(SourceAnchor anchor, ProblemType problem, Object... facts) {
         diagnostics.report(anchor, problem, facts);
     }
@@ -123,12 +134,16 @@ final class ReadContext {
         requireAccessible(owner, use);
     }
 
-    private void requireModifiers(Element element, SourceAnchor use) {
+    /** Returns whether an element is in the package of the codec, and in that of the builder of the record with the field. */
+    boolean isLocal(Element element, SourceAnchor use) {
         PackageElement home = elements.getPackageOf(element);
-        boolean isLocal = Stream.of(root, use.element())
+        return Stream.of(root, use.element())
                 .allMatch(user -> elements.getPackageOf(user).equals(home));
+    }
+
+    private void requireModifiers(Element element, SourceAnchor use) {
         Name name = element.getSimpleName();
-        if (!isLocal && !element.getModifiers().contains(Modifier.PUBLIC)) {
+        if (!isLocal(element, use) && !element.getModifiers().contains(Modifier.PUBLIC)) {
             report(use, Problem.RECORD_OUT_OF_REACH, name, "not public in another package", "Make " + name + " public");
         } else if (element.getModifiers().contains(Modifier.PRIVATE)) {
             report(use, Problem.RECORD_OUT_OF_REACH, name, "private", "Remove `private` from " + name);

@@ -14,8 +14,13 @@ final class RecordElements {
 
     private RecordElements() {}
 
+    /** Returns the components of a record, and none for any other type, for which ecj would throw. */
+    static List<? extends RecordComponentElement> components(TypeElement type) {
+        return type.getKind() == ElementKind.RECORD ? type.getRecordComponents() : List.of();
+    }
+
     /** Returns the private field of a component: the only place where javac gives its annotations a position. */
-    static Element fieldBehind(RecordComponentElement component) {
+    static Element fieldBehind(Element component) {
         for (Element field : ElementFilter.fieldsIn(
                 Objects.requireNonNull(component.getEnclosingElement()).getEnclosedElements())) {
             if (field.getKind() == ElementKind.FIELD

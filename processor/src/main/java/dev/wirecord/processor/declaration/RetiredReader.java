@@ -11,6 +11,8 @@ import javax.lang.model.util.ElementFilter;
 /** Reads the fields that a record has moved to a nested {@code @KafkaRetired} record. */
 final class RetiredReader {
 
+    static final String UNTAGGED = "Retired: writers send its default, and readers skip it.";
+
     private final ReadContext context;
     private final ComponentReader components;
 
@@ -22,7 +24,7 @@ final class RetiredReader {
     List<FieldDeclaration> read(TypeElement record) {
         return ElementFilter.typesIn(record.getEnclosedElements()).stream()
                 .filter(nested -> context.annotation(nested, KafkaRetired.class).isPresent())
-                .flatMap(nested -> nested.getRecordComponents().stream()
+                .flatMap(nested -> RecordElements.components(nested).stream()
                         .map(component -> components.read(
                                 component, nested.getSimpleName() + "." + component.getSimpleName(), about(component))))
                 .sorted(Comparator.comparing(field -> field.tag().value()))
@@ -31,8 +33,6 @@ final class RetiredReader {
 
     private String about(RecordComponentElement component) {
         AnnotationReader field = context.annotation(RecordElements.fieldBehind(component), KafkaField.class);
-        return field.text("after", "").written()
-                ? "Retired: writers send its default, and readers skip it."
-                : "Retired.";
+        return field.text("after", "").written() ? UNTAGGED : "Retired.";
     }
 }

@@ -44,7 +44,7 @@ final class SealedReader {
 
     JavaType read(TypeUse use, SyntheticStructs synthetic, BiFunction<TypeElement, SourceAnchor, JavaType> records) {
         ClassName name = ClassName.get(type);
-        CodeTable<TypeElement> table = check(use.anchor()).orElse(null);
+        CodeTable<TypeElement> table = check(use.anchor(), context.isEvent()).orElse(null);
         if (table == null) {
             return JavaType.unsupported(name, null);
         }
@@ -86,7 +86,7 @@ final class SealedReader {
     }
 
     /** Reports what is wrong with the interface, and returns its codes if nothing is. */
-    Optional<CodeTable<TypeElement>> check(SourceAnchor use) {
+    Optional<CodeTable<TypeElement>> check(SourceAnchor use, boolean allowsClasses) {
         if (type.getPermittedSubclasses().stream().anyMatch(context::noteUnresolved)) {
             return Optional.empty();
         }
@@ -95,7 +95,7 @@ final class SealedReader {
                 .map(each -> (TypeElement) ((DeclaredType) each).asElement())
                 .sorted(Comparator.comparing(each -> each.getQualifiedName().toString()))
                 .toList();
-        if (!checkShape(permitted, use)) {
+        if (!checkShape(permitted, use, allowsClasses)) {
             return Optional.empty();
         }
         CodeTable<TypeElement> table = new CodeTable<>(context, permitted);
@@ -111,15 +111,17 @@ final class SealedReader {
         return Optional.of(table).filter(CodeTable::isValid);
     }
 
-    private boolean checkShape(List<TypeElement> permitted, SourceAnchor use) {
+    private boolean checkShape(List<TypeElement> permitted, SourceAnchor use, boolean allowsClasses) {
         Optional<TypeElement> other = permitted.stream()
-                .filter(each -> each.getKind() != ElementKind.RECORD)
+                .filter(each ->
+                        each.getKind() != ElementKind.RECORD && !(allowsClasses && ClassHierarchy.isConcrete(each)))
                 .findFirst();
         if (other.isPresent()) {
             return reject(
                     use,
-                    other.get().getSimpleName() + " is not a record",
-                    "Permit only records with @KafkaCode"
+                    other.get().getSimpleName()
+                            + (allowsClasses ? " is neither a record nor a concrete class" : " is not a record"),
+                    (allowsClasses ? "Permit only such types, with @KafkaCode" : "Permit only records with @KafkaCode")
                             + (MessageAnnotations.isEvent(type) ? "" : ", or write `adapter = ...` on the field"));
         }
         if (!type.getTypeParameters().isEmpty()) {
@@ -156,7 +158,7 @@ final class SealedReader {
 
     private static boolean keepsTaggedFields(TypeElement record) {
         return record.getTypeParameters().isEmpty()
-                && record.getRecordComponents().stream()
+                && RecordElements.components(record).stream()
                         .map(component -> TypeName.get(component.asType()))
                         .toList()
                         .equals(List.of(SealedConversion.TAGGED_FIELDS));

@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
+import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.StructAccess;
 import java.util.List;
 import javax.lang.model.element.TypeElement;
@@ -45,6 +46,26 @@ public record StructDeclaration(
     /** Returns whether this is the body of a sealed event, whose only field holds the event itself. */
     public boolean isSealedEvent() {
         return element != null && SealedReader.isSealedInterface(element);
+    }
+
+    /** Returns whether the names of the fields decide their order, so that the user cannot move a field. */
+    public boolean isOrderedByName() {
+        return access instanceof ClassAccess;
+    }
+
+    /** Returns whether tags may be unused, so that a superclass can gain one that is free in all of its subclasses. */
+    public boolean allowsTagGaps() {
+        return access instanceof ClassAccess;
+    }
+
+    /** Returns whether some fields may belong to other structs too. */
+    public boolean inheritsFields() {
+        return access instanceof ClassAccess members && !members.superclasses().isEmpty();
+    }
+
+    /** Returns whether fields can have initializers, which decoding overwrites. */
+    public boolean hasInitializers() {
+        return access instanceof ClassAccess;
     }
 
     /** Returns the fields of the schema in its order: the retired ones, and all components but {@code TaggedFields}. */

@@ -52,7 +52,7 @@ public final class TypeAnnotations {
         boolean isRecord = element.getKind() == ElementKind.RECORD;
         if (annotation == KafkaRetired.class) {
             require(
-                    isRecord && owner.getKind() == ElementKind.RECORD,
+                    isRecord && (owner.getKind() == ElementKind.RECORD || owner.getKind() == ElementKind.CLASS),
                     element,
                     annotation,
                     "a record nested in the message or struct that had the fields");
@@ -67,7 +67,8 @@ public final class TypeAnnotations {
         } else if (element.getKind() == ElementKind.ENUM_CONSTANT) {
             types.add((TypeElement) owner);
         } else {
-            addCase(element, annotation, isRecord ? ((TypeElement) element).getInterfaces() : List.of());
+            boolean isCase = isRecord || element.getKind() == ElementKind.CLASS;
+            addCase(element, annotation, isCase ? ((TypeElement) element).getInterfaces() : List.of());
         }
     }
 
@@ -83,7 +84,7 @@ public final class TypeAnnotations {
                 !sealed.isEmpty(),
                 element,
                 annotation,
-                "an enum constant, or a record that implements a sealed interface");
+                "an enum constant, or a record or class that implements a sealed interface");
         // With several interfaces, only a field says which one the codes are for.
         if (sealed.size() == 1) {
             types.addAll(sealed);
@@ -107,7 +108,7 @@ public final class TypeAnnotations {
         switch (type.getKind()) {
             case ENUM -> new EnumReader(context, type).check(SourceAnchor.at(type));
             case RECORD -> new WrapperReader(context, type).check();
-            default -> new SealedReader(context, type).check(SourceAnchor.at(type));
+            default -> new SealedReader(context, type).check(SourceAnchor.at(type), /* allowsClasses= */ true);
         }
         // What names a type or constant of a later round is checked with the message that uses it.
         return context.isUnresolved() ? new Diagnostics() : diagnostics;

@@ -174,7 +174,7 @@ final class TypeReader {
             case "java.util.Optional" -> generic(type, use, value -> optional(name, value, use));
             case "java.util.List" -> generic(type, use, element -> CollectionTypes.list(name, element));
             case "java.util.Collection" -> generic(type, use, element -> CollectionTypes.collection(name, element));
-            case "java.util.Set" -> generic(type, use, element -> CollectionTypes.set(name, element));
+            case "java.util.Set" -> generic(type, use, element -> CollectionTypes.set(name, element, context, use));
             case "java.util.Map" ->
                 generic(
                         type,
@@ -235,7 +235,9 @@ final class TypeReader {
                             .orElseGet(() -> JavaType.unsupported(TypeName.get(type), null)));
         }
         if (element.getKind() != ElementKind.RECORD) {
-            return unsupported(type);
+            return ClassReader.isStruct(context, adapters, type)
+                    ? records.apply(element, use.anchor())
+                    : unsupported(type);
         }
         return context.annotation(element, KafkaValue.class).isPresent()
                 ? new WrapperReader(context, element).read(use, this)

@@ -15,6 +15,8 @@ public enum LockProblem implements ProblemType {
     LOCK_FIELD_NEW("%s is new, and versions %s are locked without it. %s. %s."),
     LOCK_FIELD_MOVED(
             "%s has another position in versions %s, which are locked. Move it back %s; only tagged fields and fields of new versions can go anywhere. %s."),
+    LOCK_NAME_ORDER(
+            "%s has another position in versions %s, which are locked, because the fields of a class are encoded in the order of their names. Keep the record that %s was, and declare the class as a new event. %s."),
     LOCK_FIELD_CHANGED("The %s of %s is locked as %s in versions %s, and written as %s. Put it back; %s. %s."),
     LOCK_CODE_CHANGED("%s in %s is locked with code %s, but has code %s. Write `@KafkaCode(%3$s)` on it. %5$s."),
     LOCK_CODE_REMOVED(
@@ -62,6 +64,9 @@ public enum LockProblem implements ProblemType {
     LOCK_DEFAULT_CONVERTED(
             Kind.NOTE,
             "%s is new, so for all values without it, a wrapper or adapter gets an empty or zero default. If it rejects that, those values are unreadable: revert the wire lock and %s."),
+    LOCK_INITIALIZER(
+            Kind.NOTE,
+            "%s is new, so decoding sets it to null for all values without it, whatever its initializer is. If %s does not accept null there, %s."),
     LOCK_OLD_CLIENTS(
             Kind.NOTE,
             "%s %s, so when a handler %s, clients of earlier versions get an error although their request was processed. %s."),

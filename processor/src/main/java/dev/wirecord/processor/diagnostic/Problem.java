@@ -119,7 +119,8 @@ public enum Problem implements ProblemType {
     TAGGED_FIELDS_TWICE("%s has two components of type TaggedFields, and a struct has one tag section. Remove one."),
     TAGGED_FIELDS_ANNOTATED(
             "%s holds the unknown tagged fields, so @KafkaField does not apply to it. Remove @KafkaField."),
-    STRAY_FIELD("@KafkaField works only on components of records, and %s is a %s. Move it to a component."),
+    STRAY_FIELD(
+            "@KafkaField works only on fields that are stored, but %s is %s. Remove the annotation, or move it to a component or an instance field."),
 
     SCHEMA_FOLDER_UNNAMED(
             "No schema directory is configured. Pass the processor option `-Awirecord.schemas=<directory>`."),

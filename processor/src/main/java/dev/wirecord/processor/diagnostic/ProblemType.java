@@ -4,7 +4,8 @@ import java.util.Locale;
 import javax.tools.Diagnostic.Kind;
 
 /** A diagnostic that the processor can report. Each subject has an enum of them. */
-public sealed interface ProblemType permits Problem, ExportProblem, LockProblem, ReleaseProblem, TypeProblem {
+public sealed interface ProblemType
+        permits Problem, ClassProblem, ExportProblem, LockProblem, ReleaseProblem, TypeProblem {
 
     /** Returns the name of the enum constant. */
     String name();

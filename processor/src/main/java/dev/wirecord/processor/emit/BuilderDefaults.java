@@ -75,6 +75,7 @@ final class BuilderDefaults {
     /** Returns the methods that the emitted values call. */
     List<MethodSpec> methods() {
         List<MethodSpec> methods = new ArrayList<>(structs.makers(this::argument));
+        methods.addAll(Instances.factories(structs.all()));
         methods.addAll(helpers.all());
         return methods;
     }

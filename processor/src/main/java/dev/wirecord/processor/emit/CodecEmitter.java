@@ -71,6 +71,8 @@ public final class CodecEmitter {
                 .addMethods(int32Lists.methods())
                 .addMethods(defaults.methods(names, accessors))
                 .addMethods(accessors.methods())
+                .addMethods(Instances.factories(message.structs()))
+                .addMethods(Instances.accessors(message.structs()))
                 .addFields(accessors.tables().fields())
                 .addTypes(SyntheticRecordEmitter.emit(message))
                 .addMethod(SchemaEmitter.emit(message));

@@ -55,7 +55,7 @@ final class ConstructorCall {
         return Instances.create(struct, arguments.collect(CodeBlock.joining(",$W")));
     }
 
-    private static TypeName type(StructModel struct, String component) {
+    static TypeName type(StructModel struct, String component) {
         return component.equals(struct.taggedFields())
                 ? RuntimeNames.TAGGED_FIELDS
                 : struct.field(component).javaType();

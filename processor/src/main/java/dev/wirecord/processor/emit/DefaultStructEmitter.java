@@ -43,6 +43,7 @@ final class DefaultStructEmitter {
         String parameter = names.variable(struct);
         List<CodeBlock> conditions = new ArrayList<>();
         conditions.add(CodeBlock.of("$N != null", parameter));
+        Instances.isExact(struct, parameter).ifPresent(conditions::add);
         for (FieldModel field : struct.fields()) {
             conditions.add(accessors.isDefault(field, accessors.javaValue(parameter, field)));
         }

@@ -81,7 +81,7 @@ final class DefaultStructs {
 
     /** Returns whether a record that holds the defaults has no mutable part, whatever its constructor has done. */
     private static boolean isImmutable(StructModel struct) {
-        return struct.fields().stream().allMatch(DefaultStructs::isImmutable);
+        return Instances.isImmutable(struct) && struct.fields().stream().allMatch(DefaultStructs::isImmutable);
     }
 
     private static boolean isImmutable(FieldModel field) {

@@ -50,7 +50,7 @@ final class FixedSizeEmitter {
     }
 
     private MethodSpec method() {
-        CodeBlock.Builder code = CodeBlock.builder();
+        CodeBlock.Builder code = Instances.requireExact(body, "message").toBuilder();
         body.fields().stream()
                 .filter(field -> !field.isPrimitive() && field.javaNullable().isNone())
                 .forEach(field -> code.addStatement(

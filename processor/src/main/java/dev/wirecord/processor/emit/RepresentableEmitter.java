@@ -59,6 +59,10 @@ final class RepresentableEmitter {
 
     private static void refuseNullStruct(StructModel struct, String variable, MethodBody body) {
         body.statement("requireNonNull($N, $S)", variable, struct.schema().name());
+        CodeBlock exact = Instances.requireExact(struct, variable);
+        if (!exact.isEmpty()) {
+            body.add(exact);
+        }
     }
 
     /**

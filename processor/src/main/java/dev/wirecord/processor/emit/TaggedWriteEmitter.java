@@ -4,8 +4,11 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
+import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 
 /**
@@ -55,10 +58,50 @@ final class TaggedWriteEmitter {
             return CodeBlock.of("out.putNoTaggedFields(at)");
         }
         body.add(count(counted));
-        body.forEach(known, field -> emitField(field, body));
-        return struct.keepsTaggedFields()
-                ? CodeBlock.of("$L.put(out, at, $L)", unknown(), struct.schema().tagCount())
-                : WriteEmitter.AT;
+        Deque<Gap> gaps = struct.keepsTaggedFields() ? gaps() : new ArrayDeque<>();
+        body.forEach(known, field -> {
+            putGaps(gaps, field.schema().tag(), body);
+            emitField(field, body);
+        });
+        if (!struct.keepsTaggedFields()) {
+            return WriteEmitter.AT;
+        }
+        putGaps(gaps, Integer.MAX_VALUE, body);
+        Gap last = gaps.remove();
+        return last.known() == 0 ? CodeBlock.of("$L.put(out, at, $L)", unknown(), last.first()) : put(last);
+    }
+
+    /** A range of tags that the struct does not have, with the first of the known tags before it. The last one ends at -1. */
+    private record Gap(int known, int first, int last) {}
+
+    private Deque<Gap> gaps() {
+        Deque<Gap> gaps = new ArrayDeque<>();
+        int known = 0;
+        int next = 0;
+        for (int tag : struct.schema().fields().stream()
+                .filter(FieldSchema::hasTag)
+                .map(FieldSchema::tag)
+                .sorted()
+                .toList()) {
+            if (tag > next) {
+                gaps.add(new Gap(known, next, tag - 1));
+                known = tag;
+            }
+            next = tag + 1;
+        }
+        gaps.add(new Gap(known, next, -1));
+        return gaps;
+    }
+
+    /** Writes the unknown fields of the gaps below a tag, because tags must ascend. */
+    private void putGaps(Deque<Gap> gaps, int tag, MethodBody body) {
+        while (gaps.size() > 1 && gaps.element().last() < tag) {
+            body.statement("at = $L", put(gaps.remove()));
+        }
+    }
+
+    private CodeBlock put(Gap gap) {
+        return CodeBlock.of("$L.put(out, at, $L, $L, $L)", unknown(), gap.known(), gap.first(), gap.last());
     }
 
     private CodeBlock unknown() {

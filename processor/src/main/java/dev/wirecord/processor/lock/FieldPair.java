@@ -27,6 +27,13 @@ record FieldPair(FieldDeclaration declaration, LockedField now, LockedField lock
                 (pair, field) -> pair.now.name().equals(field.name()) && !pair.replacesRetired(field, all, struct);
         BiPredicate<FieldPair, LockedField> bytes =
                 (pair, field) -> pair.isNullableOptional() ? pair.now.hasEncodingOf(field) : pair.now.hasBytesOf(field);
+        if (struct.isOrderedByName()) {
+            // Positions follow from names, so a field that gets the position of another is not that field renamed.
+            return match(
+                    match(unpaired, locked, name),
+                    locked,
+                    bytes.and((pair, field) -> field.positional().isNone()));
+        }
         // The user does not choose the names in a synthetic struct, so an equal name may be a coincidence.
         return struct.synthetic()
                 ? match(match(match(unpaired, locked, name.and(bytes)), locked, bytes), locked, name)

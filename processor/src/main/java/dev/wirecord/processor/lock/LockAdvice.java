@@ -20,12 +20,14 @@ final class LockAdvice {
     private final Versions locked;
     private final LockedMessage declared;
     private final NextVersion next;
+    private final SharedTags sharedTags;
 
     /** The components that were told to take a new tag. */
     private final Map<StructDeclaration, List<String>> newTags = new HashMap<>();
 
     /** Creates the advice for a message whose declared versions include the locked ones. */
-    LockAdvice(LockedMessage block, LockedMessage declared) {
+    LockAdvice(LockedMessage block, LockedMessage declared, SharedTags sharedTags) {
+        this.sharedTags = sharedTags;
         this.block = block;
         this.locked = block.versions();
         this.declared = declared;
@@ -57,7 +59,7 @@ final class LockAdvice {
             return addInNewVersion(field, now, owner);
         }
         ComponentSource component = NewFields.withSafeDefault(field, now);
-        String advice = "Write `" + asTag(component, tagged.lowest(), owner) + "`, which released programs skip";
+        String advice = "Write `" + asTag(component, field, tagged.lowest(), owner) + "`, which released programs skip";
         return component.has("tag") || next.lacks(scope)
                 ? advice
                 : advice + ". If they must not ignore it, write `" + inNewVersion(component, owner) + "` instead"
@@ -115,7 +117,12 @@ final class LockAdvice {
                 && site.pair().now().findVarying(site.versions()).isEmpty();
         return Optional.of(
                 canBeTagged
-                        ? "add `" + asTag(component, site.versions().lowest(), owner) + "`"
+                        ? "add `"
+                                + asTag(
+                                        component,
+                                        site.pair().declaration(),
+                                        site.versions().lowest(),
+                                        owner) + "`"
                         : "add `" + inNewVersion(component, owner) + "`" + next.raise());
     }
 
@@ -151,6 +158,7 @@ final class LockAdvice {
                 ? "write `"
                         + asTag(
                                 ComponentSource.of(site.pair().declaration()).without("tag"),
+                                site.pair().declaration(),
                                 site.versions().lowest(),
                                 site.owner())
                         + "`"
@@ -162,9 +170,11 @@ final class LockAdvice {
         return "to make it flexible, write `flexible = \"" + next.versions() + "\"`" + next.raise();
     }
 
-    private ComponentSource asTag(ComponentSource component, int first, StructSite owner) {
+    private ComponentSource asTag(ComponentSource component, FieldDeclaration field, int first, StructSite owner) {
         ComponentSource tagged = component.without("versions", "tagged");
-        if (!tagged.has("tag")) {
+        if (!tagged.has("tag") && owner.declaration().inheritsFields()) {
+            tagged = tagged.with("tag", sharedTags.of(field, owner.nextTag()));
+        } else if (!tagged.has("tag")) {
             List<String> advised = newTags.computeIfAbsent(owner.declaration(), any -> new ArrayList<>());
             if (!advised.contains(component.name())) {
                 advised.add(component.name());

@@ -15,10 +15,17 @@ final class LockCheck {
     private final MessageDeclaration declaration;
     private final Versions lastDraft;
     private final Predicate<String> classExists;
+    private final SharedTags sharedTags;
     private boolean conflictsWithDraft;
 
     /** Creates a check; {@code lastDraft} is the draft that the lock has, or none. */
-    LockCheck(LockedMessage now, MessageDeclaration declaration, Versions lastDraft, Predicate<String> classExists) {
+    LockCheck(
+            LockedMessage now,
+            MessageDeclaration declaration,
+            Versions lastDraft,
+            Predicate<String> classExists,
+            SharedTags sharedTags) {
+        this.sharedTags = sharedTags;
         this.lastDraft = lastDraft.intersect(now.versions());
         this.now = now;
         this.declaration = declaration;
@@ -88,7 +95,7 @@ final class LockCheck {
                 added,
                 lastDraft,
                 () -> conflictsWithDraft = true,
-                new LockAdvice(locked, now),
+                new LockAdvice(locked, now, sharedTags),
                 new RestoreAdvice(locked, now),
                 classExists,
                 diagnostics);

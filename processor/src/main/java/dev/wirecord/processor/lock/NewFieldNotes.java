@@ -77,6 +77,13 @@ final class NewFieldNotes {
         } else if (NewFields.hasImplicitNonNullDefault(field, now)) {
             comparison.note(
                     field.anchor(), LockProblem.LOCK_DEFAULT_NOT_NULL, field.component(), NewFields.fix(field, now));
+        } else if (struct.hasInitializers() && now.defaultText().equals("null") && NewFields.isNullInJava(field)) {
+            comparison.note(
+                    field.anchor(),
+                    LockProblem.LOCK_INITIALIZER,
+                    field.component(),
+                    struct.className().simpleName(),
+                    NewFields.avoidNull(field, now));
         }
         if (comparison.locked().isResponse()
                 && !field.ignorable()

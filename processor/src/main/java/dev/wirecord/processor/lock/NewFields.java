@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.processor.declaration.FieldDeclaration;
@@ -50,6 +51,23 @@ final class NewFields {
         return now.hasValidDefault() && !hasConvertedDefault(field)
                 ? source
                 : source.asOptional().without("nullable", "defaultValue");
+    }
+
+    /** Returns whether Kafka's null is null in Java too, and not an empty optional. */
+    static boolean isNullInJava(FieldDeclaration field) {
+        return !field.type().isOptional() || field.type().conversion().isNullWhenEmpty();
+    }
+
+    /** Returns the advice for a field that is null by default, but whose Java type does not accept null. */
+    static String avoidNull(FieldDeclaration field, LockedField now) {
+        boolean hasEmptyValue = (field.type().isArray()
+                        || (now.type().equals("string") && now.meaning().kind() == Kind.PLAIN))
+                && !(field.type().conversion() instanceof UserConversion);
+        return hasEmptyValue
+                ? "revert the wire lock and write `"
+                        + ComponentSource.of(field).without("defaultValue").withText("nullable", "none")
+                        + "`, which is empty instead"
+                : "declare it as an Optional";
     }
 
     /** Returns the advice for a field whose default has a note. */

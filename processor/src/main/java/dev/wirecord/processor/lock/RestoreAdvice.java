@@ -35,6 +35,19 @@ final class RestoreAdvice {
         return remove(LockedSource.of(field, locked, isEvent, retires), field, owner, retires);
     }
 
+    /** Advises on a deleted field that may have been renamed, where its name decides its position; otherwise returns nothing. */
+    static String keepName(LockedField field, StructSite owner) {
+        boolean hasNew = owner.pairs().stream()
+                .anyMatch(pair ->
+                        pair.locked() == null && !pair.now().positional().isNone());
+        return owner.declaration().isOrderedByName()
+                        && hasNew
+                        && !field.positional().isNone()
+                ? ". If it was renamed, write `@KafkaField(name = \"" + field.name()
+                        + "\")` on the renamed field, which keeps it in place"
+                : "";
+    }
+
     private String remove(ComponentSource component, LockedField field, StructSite owner, boolean retires) {
         Optional<ComponentSource> valid = withValidDefault(component, field);
         if (valid.isEmpty()) {
@@ -68,9 +81,10 @@ final class RestoreAdvice {
     }
 
     private String retire(ComponentSource component, LockedField field, StructSite owner) {
-        ComponentSource placed =
-                field.positional().isNone() ? component : component.withText("after", owner.predecessor(field));
         StructDeclaration struct = owner.declaration();
+        ComponentSource placed = field.positional().isNone() || struct.isOrderedByName()
+                ? component
+                : component.withText("after", owner.predecessor(field));
         boolean isFirst = struct.retired().isEmpty()
                 && firstRetired.computeIfAbsent(struct, any -> field.name()).equals(field.name());
         String record = struct.className().simpleName();

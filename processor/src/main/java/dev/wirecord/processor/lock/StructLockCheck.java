@@ -75,10 +75,20 @@ final class StructLockCheck {
                 LockProblem.LOCK_FIELD_GONE,
                 LockText.line(field),
                 comparison.versions(),
-                restore.remove(field, owner));
+                restore.remove(field, owner) + RestoreAdvice.keepName(field, owner));
     }
 
     private void reportMoved(FieldPair pair, StructSite owner) {
+        if (owner.declaration().isOrderedByName()) {
+            comparison.reject(
+                    pair.declaration().anchor(),
+                    pair.locked().versions(),
+                    LockProblem.LOCK_NAME_ORDER,
+                    pair.declaration().component(),
+                    comparison.versions(),
+                    owner.declaration().className().simpleName());
+            return;
+        }
         String predecessor = owner.predecessor(pair.locked());
         comparison.reject(
                 pair.declaration().anchor(),

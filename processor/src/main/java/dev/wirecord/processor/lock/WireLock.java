@@ -30,6 +30,7 @@ public final class WireLock {
     private final SortedMap<String, LockedMessage> locked;
     private final TreeMap<String, LockedMessage> updated;
     private final TreeMap<String, LockedMessage> drafts;
+    private final SharedTags sharedTags;
 
     /**
      * Reads the lock, which is empty when there is no file.
@@ -44,6 +45,7 @@ public final class WireLock {
         this.locked = stored.blocks();
         this.updated = new TreeMap<>(locked);
         this.drafts = new TreeMap<>(stored.drafts());
+        this.sharedTags = new SharedTags(locked.values());
     }
 
     /** The records whose messages are locked. */
@@ -91,7 +93,11 @@ public final class WireLock {
                 LockedLayouts.clipped(declared, declared.versions().intersect(above(highest)));
         LockedMessage lastDraft = drafts.get(record);
         LockCheck check = new LockCheck(
-                declared, declaration, lastDraft == null ? Versions.NONE : lastDraft.versions(), classExists);
+                declared,
+                declaration,
+                lastDraft == null ? Versions.NONE : lastDraft.versions(),
+                classExists,
+                sharedTags);
         LockedMessage before = updated.get(record);
         if (before != null) {
             // The fields of a draft that has not changed have had their notes.

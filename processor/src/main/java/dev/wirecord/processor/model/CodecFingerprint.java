@@ -21,7 +21,7 @@ public final class CodecFingerprint {
         ClassName own = message.body().className().topLevelClassName();
         return message.schemaStructs().stream()
                 .flatMap(struct -> Stream.concat(
-                        struct.synthetic() ? Stream.empty() : Stream.of(struct.className()),
+                        struct.synthetic() ? Stream.empty() : struct.declaringClasses().stream(),
                         struct.schemaFields().stream().flatMap(field -> field.conversion().userClasses().stream())))
                 .map(ClassName::topLevelClassName)
                 .filter(type -> !type.equals(own) && !type.packageName().startsWith("java."))
@@ -34,6 +34,10 @@ public final class CodecFingerprint {
         List<Object> inputs = new ArrayList<>();
         for (StructModel struct : message.schemaStructs()) {
             inputs.add(List.of(struct.className(), struct.schema().versions(), struct.components()));
+            // Not for records, whose released fingerprints must stay valid.
+            if (struct.access() instanceof ClassAccess access) {
+                inputs.add(access);
+            }
             struct.schemaFields().forEach(field -> inputs.add(inputs(field)));
         }
         return Hashes.sha256(inputs.toString(), 8);

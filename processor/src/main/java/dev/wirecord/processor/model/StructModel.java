@@ -6,6 +6,7 @@ import dev.wirecord.processor.conversion.DirectStruct;
 import dev.wirecord.processor.conversion.SealedConversion;
 import dev.wirecord.schema.StructSchema;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,12 @@ public record StructModel(
     /** Returns whether the runtime reads and writes the struct, so that a codec has no methods for it. */
     public boolean isScalar() {
         return direct != null && !(direct instanceof SealedConversion);
+    }
+
+    /** Returns the Java type, and the superclasses that its fields may come from. */
+    public List<ClassName> declaringClasses() {
+        List<ClassName> inherited = access instanceof ClassAccess members ? members.superclasses() : List.of();
+        return Stream.concat(Stream.of(className), inherited.stream()).toList();
     }
 
     /** Returns whether the record has so many components that its codec methods are split into parts. */

@@ -57,7 +57,8 @@ final class Compilations {
     static Compilation compileLibrary(List<JavaFileObject> sources) {
         return Compiler.javac()
                 .withClasspath(CLASS_PATH)
-                .withOptions("-proc:none")
+                // With the names of parameters, as Maven and Gradle compile.
+                .withOptions("-proc:none", "-g")
                 .compile(sources);
     }
 

@@ -37,20 +37,33 @@ final class CompiledDeclarations {
      * @throws AssertionError if there is an error or a warning
      */
     static URLClassLoader compile(List<Declaration> declarations, Path folder) throws IOException {
+        return compileSources(declarations.stream().map(DeclarationSource::new).toList(), folder, PROVIDER_OPTION);
+    }
+
+    /** Compiles events with classes, under a new wire lock, without which they would get a warning. */
+    static URLClassLoader compileClasses(List<Declaration> declarations, Path folder) throws IOException {
+        Path lock = Files.createTempDirectory(folder, "lock").resolve("wire.lock");
+        return compileSources(
+                declarations.stream().map(DeclarationSource::withClasses).toList(),
+                folder,
+                PROVIDER_OPTION,
+                "-Awirecord.lock=" + lock);
+    }
+
+    private static URLClassLoader compileSources(List<DeclarationSource> sources, Path folder, String... options)
+            throws IOException {
         // javac needs at least one source file.
         List<JavaFileObject> library =
                 new ArrayList<>(List.of(JavaFileObjects.forSourceString("Empty", "class Empty {}")));
         List<JavaFileObject> program = new ArrayList<>();
-        for (Declaration declaration : declarations) {
-            new DeclarationSource(declaration)
-                    .files()
+        for (DeclarationSource source : sources) {
+            source.files()
                     .forEach((name, text) -> (name.location() == Location.LIBRARY ? library : program)
                             .add(JavaFileObjects.forSourceString(name.canonicalName(), text)));
         }
         Path directory = Files.createTempDirectory(folder, "jars");
         Path libraryJar = jar(Compilations.compileLibrary(library), directory.resolve("library.jar"));
-        Path programJar =
-                jar(Compilations.compile(libraryJar, program, PROVIDER_OPTION), directory.resolve("program.jar"));
+        Path programJar = jar(Compilations.compile(libraryJar, program, options), directory.resolve("program.jar"));
         return new URLClassLoader(
                 new URL[] {libraryJar.toUri().toURL(), programJar.toUri().toURL()},
                 CompiledDeclarations.class.getClassLoader());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -18,13 +19,26 @@ final class DeclarationSource {
 
     private static final String IMPORTS = """
             import static dev.wirecord.annotation.WireType.*;
+            import static java.util.Arrays.asList;
             import dev.wirecord.annotation.*;
             """;
 
     private final Declaration declaration;
     private final List<Declared> types;
 
+    private final boolean hasClasses;
+
     DeclarationSource(Declaration declaration) {
+        this(declaration, /* hasClasses= */ false);
+    }
+
+    /** Returns the source of an event whose structs are classes. Its fields must be in {@link NameOrder}. */
+    static DeclarationSource withClasses(Declaration declaration) {
+        return new DeclarationSource(declaration, /* hasClasses= */ true);
+    }
+
+    private DeclarationSource(Declaration declaration, boolean hasClasses) {
+        this.hasClasses = hasClasses;
         this.declaration = declaration;
         this.types = declaration.types();
     }
@@ -36,7 +50,7 @@ final class DeclarationSource {
             String packageName = type.name().packageName();
             if (type.name().simpleNames().size() == 1) {
                 String header = packageName.isEmpty() ? "" : "package " + packageName + ";\n";
-                files.put(type.name(), header + IMPORTS + print(type));
+                files.put(type.name(), header + IMPORTS + print(type) + superclasses(type));
             }
         }
         return files;
@@ -51,6 +65,24 @@ final class DeclarationSource {
                 .collect(Collectors.joining());
     }
 
+    /** Returns the superclasses of the structs in the file of a top-level type. */
+    private String superclasses(Declared topLevel) {
+        return types.stream()
+                .filter(type -> hasClasses && type instanceof Struct)
+                .filter(type -> type.name().packageName().equals(topLevel.name().packageName())
+                        && type.name()
+                                .simpleNames()
+                                .get(0)
+                                .equals(topLevel.name().simpleName()))
+                .map(type -> classSource((Struct) type).superclass())
+                .collect(Collectors.joining());
+    }
+
+    private ClassSource classSource(Struct struct) {
+        return new ClassSource(
+                struct, types.stream().map(type -> type.name().simpleName()).collect(Collectors.toSet()));
+    }
+
     private String print(Declared type) {
         String nested = types.stream()
                 .filter(other ->
@@ -58,7 +90,8 @@ final class DeclarationSource {
                 .map(other -> print(other).indent(4))
                 .collect(Collectors.joining());
         if (type instanceof Struct struct) {
-            return struct(struct) + " {\n" + retired(struct).indent(4) + nested + "}\n";
+            String members = hasClasses ? classSource(struct).body() : "";
+            return struct(struct) + " {\n" + (members + retired(struct)).indent(4) + nested + "}\n";
         }
         if (type instanceof Union union) {
             return union(union, nested);
@@ -75,12 +108,15 @@ final class DeclarationSource {
         if (struct.keepsUnknownTags()) {
             components.add("\n        dev.wirecord.type.TaggedFields " + Struct.UNKNOWN_TAGS);
         }
-        String header = "public record " + struct.name().simpleName() + "(" + String.join(",", components) + ")";
+        String header = hasClasses
+                ? classSource(struct).header()
+                : "public record " + struct.name().simpleName() + "(" + String.join(",", components) + ")";
         for (Declared type : types) {
             if (type instanceof Union union && union.cases().contains(struct)) {
-                return "@KafkaCode(%d) %s implements %s"
+                return "@KafkaCode(%d) %s%s implements %s"
                         .formatted(
                                 union.cases().indexOf(struct),
+                                hasClasses ? "final " : "",
                                 header,
                                 union.name().canonicalName());
             }
@@ -92,6 +128,7 @@ final class DeclarationSource {
         return struct.retired().isEmpty()
                 ? ""
                 : struct.retired().stream()
+                        .map(field -> hasClasses ? field.with(copy -> copy.after = Optional.empty()) : field)
                         .map(field -> FieldSource.of(field, declaration.isEvent()))
                         .collect(Collectors.joining(", ", "@KafkaRetired public record Retired(", ") {}"));
     }

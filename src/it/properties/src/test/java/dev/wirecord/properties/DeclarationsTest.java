@@ -13,6 +13,8 @@ import dev.wirecord.testing.RoundTrip;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -45,6 +47,46 @@ class DeclarationsTest {
                 }
             }
         });
+    }
+
+    @Test
+    void randomClassesHaveTheSchemasAndBytesOfTheirRecords() {
+        Cases.check(1, each -> {
+            List<Declaration> events =
+                    RandomDeclarations.generateEvents(each.random(), DECLARATIONS_PER_COMPILATION).stream()
+                            .map(NameOrder::of)
+                            .toList();
+            try (URLClassLoader records = compile(events, each);
+                    URLClassLoader classes = CompiledDeclarations.compileClasses(events, folder)) {
+                for (Declaration event : events) {
+                    each.input(
+                            "the source", DeclarationSource.withClasses(event).toString());
+                    MessageCodec<?> codec = CompiledDeclarations.codec(event, classes);
+                    assertEquals(CompiledDeclarations.codec(event, records).schema(), codec.schema());
+                    long seed = each.random().nextLong();
+                    assertEquals(encodings(event, records, seed), encodings(event, classes, seed));
+                    checkCodec(codec, event, new JavaObjects(classes), each.random());
+                }
+            }
+        });
+    }
+
+    /** Returns the bytes of random values in every version. */
+    private static List<String> encodings(Declaration event, ClassLoader loader, long seed)
+            throws ReflectiveOperationException {
+        @SuppressWarnings("unchecked") // it only gets values of its own loader
+        MessageCodec<Object> codec = (MessageCodec<Object>) CompiledDeclarations.codec(event, loader);
+        List<String> encodings = new ArrayList<>();
+        for (int version = event.versions().lowest();
+                version <= event.versions().highest();
+                version++) {
+            DeclarationValues values =
+                    new DeclarationValues(new JavaObjects(loader), event, version, seed, Set.of(Extra.values()));
+            for (int i = 0; i < VALUES_PER_VERSION; i++) {
+                encodings.add(HexFormat.of().formatHex(codec.at(version).encode(values.next(event.body()))));
+            }
+        }
+        return encodings;
     }
 
     private URLClassLoader compile(List<Declaration> declarations, Case each) throws IOException {

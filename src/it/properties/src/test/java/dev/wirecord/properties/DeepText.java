@@ -5,8 +5,10 @@ import dev.wirecord.type.TaggedFields;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,12 @@ final class DeepText {
                     Stream.of(value.getClass().getRecordComponents())
                             .map(component -> component.getName() + "=" + of(get(component, value))));
         }
+        Optional<List<Object>> fields = fieldsOfClass(value);
+        if (fields.isPresent()) {
+            return join(
+                    value.getClass().getSimpleName(),
+                    fields.orElseThrow().stream().map(DeepText::of));
+        }
         if (value instanceof Map<?, ?> map) {
             return join(
                     "Map",
@@ -48,6 +56,21 @@ final class DeepText {
             return join("Tags", StreamSupport.stream(tags.spliterator(), false).map(DeepText::of));
         }
         return scalarOrArray(value);
+    }
+
+    /** Returns the fields of a class that {@link ClassSource} has printed; empty for any other value. */
+    static Optional<List<Object>> fieldsOfClass(Object value) {
+        if (value instanceof Record || value.getClass().getClassLoader() == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Arrays.asList((Object[])
+                    value.getClass().getMethod(ClassSource.COMPONENTS).invoke(value)));
+        } catch (NoSuchMethodException e) {
+            return Optional.empty();
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(value.getClass().getName(), e);
+        }
     }
 
     static Object get(RecordComponent component, Object record) {

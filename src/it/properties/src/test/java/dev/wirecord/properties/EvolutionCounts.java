@@ -83,9 +83,17 @@ final class EvolutionCounts {
     }
 
     void assertMergeCoverage() {
-        for (Outcome outcome :
-                List.of(Outcome.MERGED_CLEANLY, Outcome.CONFLICT, Outcome.REJECTED_BY_LOCK, Outcome.ARRIVED)) {
-            assertTrue(of(outcome) > 0, "no merge had the outcome " + outcome + ": " + this);
+        assertOccurred(Outcome.MERGED_CLEANLY, Outcome.CONFLICT, Outcome.REJECTED_BY_LOCK, Outcome.ARRIVED);
+    }
+
+    void assertClassCoverage() {
+        assertTrue(of(Outcome.ACCEPTED_IN_EVENT) > edits / 3, "too few edits were accepted: " + this);
+        assertOccurred(Outcome.REJECTED_BY_LOCK, Outcome.ARRIVED, Outcome.KEPT_BYTES, Outcome.REWRITTEN);
+    }
+
+    private void assertOccurred(Outcome... outcomes) {
+        for (Outcome outcome : outcomes) {
+            assertTrue(of(outcome) > 0, "no edit had the outcome " + outcome + ": " + this);
         }
     }
 

@@ -55,6 +55,16 @@ class EvolutionTest {
             List.of(Edit.TIME_TO_LONG, Edit.LONG_TO_TIME),
             List.of(Edit.ABSENT_TO_DEFAULT, Edit.DEFAULT_TO_ABSENT));
 
+    private static final int CLASS_EVENTS = 40;
+
+    /** The first edits of events with classes; random ones follow. */
+    private static final List<List<Edit>> CLASS_CHAINS = List.of(
+            List.of(Edit.ADD_FIELD),
+            List.of(Edit.RENAME_OR_REPLACE_FIELD),
+            List.of(Edit.RENAME_COMPONENT_ONLY),
+            List.of(Edit.RETIRE_TAG, Edit.RESTORE_RETIRED_FIELD),
+            List.of(Edit.RETIRE_UNTAGGED_FIELD, Edit.RESTORE_RETIRED_FIELD));
+
     @TempDir
     private Path folder;
 
@@ -72,6 +82,21 @@ class EvolutionTest {
         Cases.check(1, this::checkMerges);
         System.out.println("EvolutionTest, merges: " + counts);
         counts.assertMergeCoverage();
+    }
+
+    /** Each generation has its fields in another order, with other accessors, and other ones in a superclass. */
+    @Test
+    void acceptedEditsOfClassesAreSafeToDeploy() {
+        Cases.check(1, each -> {
+            List<Releases> events = new ArrayList<>();
+            for (int i = 0; i < CLASS_EVENTS; i++) {
+                RandomEdits random = RandomEdits.forClasses(each.random(), "p" + i);
+                events.add(new Releases(random, CLASS_CHAINS.get(i % CLASS_CHAINS.size()), MAX_EDITS));
+            }
+            checkRounds(events, new LockedBuild(folder, DeclarationSource::withClasses), each);
+        });
+        System.out.println("EvolutionTest, classes: " + counts);
+        counts.assertClassCoverage();
     }
 
     /** Two branches of the first release, and the source that results from merging them. */
@@ -145,7 +170,12 @@ class EvolutionTest {
             RandomEdits random = new RandomEdits(each.random(), "p" + messages.size());
             messages.add(new Releases(random, edits, 1 + each.random().nextInt(MAX_EDITS)));
         }
-        try (LockedBuild build = new LockedBuild(folder)) {
+        checkRounds(messages, new LockedBuild(folder), each);
+    }
+
+    private void checkRounds(List<Releases> messages, LockedBuild build, Case each)
+            throws IOException, ReflectiveOperationException {
+        try (build) {
             release(messages, build, each);
             for (int round = 1; round <= MAX_EDITS; round++) {
                 List<Step> steps = messages.stream().map(Releases::nextStep).toList();
@@ -208,7 +238,7 @@ class EvolutionTest {
             if (!latest.declaration().isDraft()) {
                 new VersionChoiceChecks<>(latest.codec(), latest.declaration(), latest.objects()).check(each.random());
             }
-        } else if (step.mustBeAccepted()) {
+        } else if (releases.mustAccept(step)) {
             each.input(
                     "the sources", releases + "// " + step.edits() + "\n" + new DeclarationSource(step.declaration()));
             throw new AssertionError("a compatible edit was rejected: " + result.errors());

@@ -130,7 +130,14 @@ record JavaObjects(ClassLoader loader) {
 
     private Object construct(Declared record, Object[] components) {
         try {
-            return record.name().load(loader).getConstructors()[0].newInstance(components);
+            Class<?> type = record.name().load(loader);
+            return type.isRecord()
+                    ? type.getConstructors()[0].newInstance(components)
+                    : Stream.of(type.getMethods())
+                            .filter(method -> method.getName().equals(ClassSource.CREATE))
+                            .findFirst()
+                            .orElseThrow()
+                            .invoke(null, components);
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(record.name().canonicalName(), e);
         }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
@@ -32,11 +33,17 @@ final class LockedBuild implements AutoCloseable {
 
     private final Path folder;
     private final Path lock;
+    private final Function<Declaration, DeclarationSource> printer;
     private final Map<String, String> blocks = new HashMap<>();
     private final List<URLClassLoader> loaders = new ArrayList<>();
     private String header = "";
 
     LockedBuild(Path parent) throws IOException {
+        this(parent, DeclarationSource::new);
+    }
+
+    LockedBuild(Path parent, Function<Declaration, DeclarationSource> printer) throws IOException {
+        this.printer = printer;
         folder = Files.createTempDirectory(parent, "build");
         lock = folder.resolve("wirecord.lock");
     }
@@ -94,7 +101,7 @@ final class LockedBuild implements AutoCloseable {
         for (Declaration declaration : declarations) {
             text.append(blocks(declaration));
             ClassName message = declaration.body().name();
-            String source = new DeclarationSource(declaration).files().get(message) + emptyBuilders(declaration);
+            String source = printer.apply(declaration).files().get(message) + emptyBuilders(declaration);
             sources.add(JavaFileObjects.forSourceString(message.canonicalName(), source));
         }
         Files.writeString(lock, text);

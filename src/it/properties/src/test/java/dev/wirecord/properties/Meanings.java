@@ -132,6 +132,9 @@ final class Meanings {
     }
 
     private List<Object> components(Object record) {
+        if (!(record instanceof Record)) {
+            return DeepText.fieldsOfClass(record).orElseThrow();
+        }
         return Stream.of(components.computeIfAbsent(record.getClass(), Class::getRecordComponents))
                 .map(component -> DeepText.get(component, record))
                 .toList();

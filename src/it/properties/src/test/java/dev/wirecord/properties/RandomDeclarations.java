@@ -7,6 +7,7 @@ import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Generates valid declarations that can be compiled together. */
 final class RandomDeclarations {
@@ -18,6 +19,17 @@ final class RandomDeclarations {
         AwkwardNames names = new AwkwardNames(random);
         return IntStream.range(0, count)
                 .mapToObj(index -> generate(random, names, index))
+                .toList();
+    }
+
+    /** Returns {@code count} events, like {@link #generate(Random, int)}. */
+    static List<Declaration> generateEvents(Random random, int count) {
+        AwkwardNames names = new AwkwardNames(random);
+        return IntStream.range(0, count)
+                .mapToObj(index -> Stream.generate(() -> generate(random, names, index))
+                        .filter(Declaration::isEvent)
+                        .findFirst()
+                        .orElseThrow())
                 .toList();
     }
 

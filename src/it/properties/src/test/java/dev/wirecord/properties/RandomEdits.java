@@ -15,11 +15,7 @@ import java.util.stream.Stream;
 final class RandomEdits {
 
     /** The edits of one build, and their result. */
-    record Step(List<Edit> edits, Declaration declaration) {
-        boolean mustBeAccepted() {
-            return edits.size() == 1 && edits.get(0).acceptance == Edit.Acceptance.ALWAYS;
-        }
-    }
+    record Step(List<Edit> edits, Declaration declaration) {}
 
     /** A first release, and edits that each assume that the one before was accepted. */
     record Plan(Declaration first, List<Step> steps) {}
@@ -32,9 +28,29 @@ final class RandomEdits {
     private final Random random;
     private final NumberedNames names;
 
+    private final boolean isForClasses;
+
     RandomEdits(Random random, String packageName) {
+        this(random, packageName, /* isForClasses= */ false);
+    }
+
+    /** Returns a generator of events in {@link NameOrder}, whose edits keep that order. */
+    static RandomEdits forClasses(Random random, String packageName) {
+        return new RandomEdits(random, packageName, /* isForClasses= */ true);
+    }
+
+    private RandomEdits(Random random, String packageName, boolean isForClasses) {
+        this.isForClasses = isForClasses;
         this.random = random;
         this.names = new NumberedNames(packageName);
+    }
+
+    boolean mustBeAccepted(Step step) {
+        Edit edit = step.edits().get(0);
+        // In a class, the name of an untagged field is its position.
+        return step.edits().size() == 1
+                && edit.acceptance == Edit.Acceptance.ALWAYS
+                && !(isForClasses && edit == Edit.RENAME_OR_REPLACE_FIELD);
     }
 
     /** Returns a message to which the edits apply in turn, each at the place of the one before. */
@@ -42,6 +58,7 @@ final class RandomEdits {
         return Stream.generate(() -> RandomDeclarations.generate(random, names, -1, RandomTypes.Size.SMALL))
                 .limit(MAX_ATTEMPTS)
                 .filter(first -> first.body().walk().count() <= MAX_TYPES)
+                .flatMap(this::adapt)
                 .flatMap(first -> plan(first, edits).stream())
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no generated message allows " + edits));
@@ -101,8 +118,14 @@ final class RandomEdits {
                         .flatMap(site -> edit.apply(site, field -> !fieldsBefore.contains(field))));
     }
 
+    private Stream<Declaration> adapt(Declaration declaration) {
+        return isForClasses
+                ? Stream.of(declaration).filter(Declaration::isEvent).map(NameOrder::of)
+                : Stream.of(declaration);
+    }
+
     private Optional<Step> any(Edit edit, Stream<Declaration> results) {
-        List<Declaration> all = results.toList();
+        List<Declaration> all = results.flatMap(this::adapt).toList();
         return all.isEmpty() ? Optional.empty() : Optional.of(new Step(List.of(edit), pick(random, all)));
     }
 }

@@ -100,6 +100,10 @@ final class Releases {
         generations.add(new Generation(generations.size(), declaration, codec, objects, new Meanings(objects), names));
     }
 
+    boolean mustAccept(Step step) {
+        return edits.mustBeAccepted(step);
+    }
+
     /** Discards the planned edits, which build on a rejected one. */
     void reject() {
         planned.clear();

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.json.AsJson;
+import dev.wirecord.type.TaggedField;
+import dev.wirecord.type.TaggedFields;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.DayOfWeek;
@@ -61,6 +64,30 @@ class EventsTest {
     @Test
     void nullsStayNull() {
         assertRoundTrip(Collections.nCopies(8, null), new EventsTest_RunBuilder().build());
+    }
+
+    @KafkaEvent
+    @SuppressWarnings("wirecord") // It has no wire lock.
+    static class Retry {
+        int delay;
+
+        @KafkaField(tag = 2)
+        int attempt;
+
+        TaggedFields unknown = TaggedFields.of(TaggedField.of(1, (byte) 7));
+    }
+
+    @Test
+    void theSchemaOfAClassKeepsAnUnknownTagBelowAKnownOne() {
+        Retry retry = new Retry();
+        retry.attempt = 3;
+        byte[] stored = EventsTest_RetryCodec.INSTANCE.encodeWithVersion(retry, 1);
+        WirecordConverter converter = converter(Retry.class, "keep.unknown.tags", "true");
+
+        SchemaAndValue data = converter.toConnectData("t", stored);
+
+        assertEquals(3, ((Struct) data.value()).get("attempt"));
+        assertArrayEquals(stored, converter.fromConnectData("t", data.schema(), data.value()));
     }
 
     private static void assertRoundTrip(List<?> expected, Run run) {

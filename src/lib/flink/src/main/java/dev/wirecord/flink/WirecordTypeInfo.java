@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * constructors reject all samples, or the savepoint is from an earlier release, only a change in the components of an
  * implicit method is detected. A {@code final} method counts as implicit.
  *
+ * <p>A class as a key needs {@code equals} and {@code hashCode}, and has the same guard. The ones that Lombok generates
+ * change with each new field, unless it is excluded from them.
+ *
  * <p>A key must equal its decoded copy, so truncate its times if the codec does. RocksDB compares the bytes of keys,
  * including those of a {@code MapState}.
  *

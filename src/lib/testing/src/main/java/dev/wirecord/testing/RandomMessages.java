@@ -98,9 +98,18 @@ final class RandomMessages {
             }
         }
         if (edgeCases && chance.permille(100)) {
-            unknownTags.put(struct.tagCount() + chance.below(200), ByteBuffer.wrap(chance.bytes(chance.below(5))));
+            unknownTags.put(unknownTag(struct, chance.below(200)), ByteBuffer.wrap(chance.bytes(chance.below(5))));
         }
         return new FieldValues(values, unknownTags);
+    }
+
+    /** Returns the tag with an index among those that the struct does not have. The tags of a class can have gaps. */
+    private static int unknownTag(StructSchema struct, int index) {
+        return struct.fields().stream()
+                .filter(FieldSchema::hasTag)
+                .mapToInt(FieldSchema::tag)
+                .sorted()
+                .reduce(index, (tag, known) -> known <= tag ? tag + 1 : tag);
     }
 
     private boolean keepsDefault(FieldSchema field) {

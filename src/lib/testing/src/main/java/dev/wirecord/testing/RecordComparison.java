@@ -18,13 +18,25 @@ import org.jspecify.annotations.Nullable;
 /** Compares two Java values by content, except for ignorable fields that the version lacks. */
 final class RecordComparison {
 
+    /** The path of a value inside the message, where the path is not reported. */
+    private static final String PART = "part";
+
     private final int version;
     private final List<Difference> differences = new ArrayList<>();
     private boolean hasDroppedField;
 
     RecordComparison(@Nullable StructSchema struct, int version, @Nullable Object expected, @Nullable Object actual) {
+        this("", struct, version, expected, actual);
+    }
+
+    private RecordComparison(
+            String path,
+            @Nullable StructSchema struct,
+            int version,
+            @Nullable Object expected,
+            @Nullable Object actual) {
         this.version = version;
-        compare("", struct, expected, actual);
+        compare(path, struct, expected, actual);
     }
 
     List<Difference> differences() {
@@ -54,11 +66,13 @@ final class RecordComparison {
                 && left.size() == right.size()) {
             // A Collection component decodes as a list, whatever its class was.
             compareArrays(path, struct, left.toArray(), right.toArray());
-        } else if (expected instanceof Set<?> left && actual instanceof Set<?> right && haveSameElements(left, right)) {
+        } else if (expected instanceof Set<?> left
+                && actual instanceof Set<?> right
+                && haveSameElements(struct, left, right)) {
             return;
         } else if (expected instanceof Map<?, ?> left
                 && actual instanceof Map<?, ?> right
-                && haveSameElements(left.keySet(), right.keySet())) {
+                && haveSameElements(null, left.keySet(), right.keySet())) {
             compareMapValues(path, struct, left, right);
         } else if (expected == null && TaggedFields.EMPTY.equals(actual)) {
             return;
@@ -69,7 +83,35 @@ final class RecordComparison {
         } else if (expected instanceof Record) {
             compareRecords(path, struct, expected, actual);
         } else {
+            compareClasses(path, struct, expected, actual);
+        }
+    }
+
+    /** Compares the fields of a class that is a struct, because many classes have no {@code equals}, or a partial one. */
+    private void compareClasses(String path, @Nullable StructSchema struct, Object expected, Object actual) {
+        List<ClassFields.Member> members = Optional.ofNullable(struct)
+                .map(each -> selectCase(each, expected))
+                // An adapter may convert a class to a record with the same fields, and need not restore them exactly.
+                .filter(each -> path.isEmpty()
+                        || each.name().equals(expected.getClass().getSimpleName())
+                        || (ValueEquality.isReliable(expected.getClass()) && !expected.equals(actual)))
+                .flatMap(each -> ClassFields.of(expected.getClass(), each))
+                .orElse(null);
+        if (members == null) {
             compareWithEquals(path, struct, expected, actual);
+            return;
+        }
+        for (ClassFields.Member member : members) {
+            FieldSchema field = member.schema();
+            if (field != null && isDropped(field)) {
+                hasDroppedField = true;
+            } else {
+                compare(
+                        Difference.child(path, member.field().getName()),
+                        field == null ? null : field.struct(),
+                        member.read(expected),
+                        member.read(actual));
+            }
         }
     }
 
@@ -84,11 +126,11 @@ final class RecordComparison {
         }
     }
 
-    private boolean haveSameElements(Set<?> expected, Set<?> actual) {
+    private boolean haveSameElements(@Nullable StructSchema struct, Set<?> expected, Set<?> actual) {
         return expected.size() == actual.size()
                 && expected.stream()
-                        .allMatch(element ->
-                                actual.contains(element) || actual.stream().anyMatch(other -> areSame(element, other)));
+                        .allMatch(element -> actual.contains(element)
+                                || actual.stream().anyMatch(other -> areSame(struct, element, other)));
     }
 
     private void compareMapValues(String path, @Nullable StructSchema entry, Map<?, ?> expected, Map<?, ?> actual) {
@@ -145,17 +187,17 @@ final class RecordComparison {
 
     private boolean differsOnlyByDrops(FieldSchema field, Object expected, Object actual) {
         if (isDropped(field)) {
-            return !areSame(expected, actual);
+            return !areSame(null, expected, actual);
         }
         if (!mayDrop(field.struct())) {
             return false;
         }
-        RecordComparison nested = new RecordComparison(field.struct(), version, expected, actual);
+        RecordComparison nested = new RecordComparison(PART, field.struct(), version, expected, actual);
         return nested.hasDroppedField && nested.differences.isEmpty();
     }
 
-    private boolean areSame(Object expected, Object actual) {
-        return new RecordComparison(null, version, expected, actual).differences.isEmpty();
+    private boolean areSame(@Nullable StructSchema struct, Object expected, Object actual) {
+        return new RecordComparison(PART, struct, version, expected, actual).differences.isEmpty();
     }
 
     private void compareWithEquals(

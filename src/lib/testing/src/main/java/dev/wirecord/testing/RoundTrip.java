@@ -108,7 +108,7 @@ public final class RoundTrip<T> {
      * {@code ignorable} field that it lacks.
      *
      * <p>Arrays are compared by content, and a {@code Collection} in iteration order. NaN equals NaN, and -0.0 equals
-     * 0.0. An adapted class without {@code equals} is compared only by its encoding.
+     * 0.0. A class is compared by its fields, and an adapted class without {@code equals} only by its encoding.
      *
      * <p>Rejected random values are skipped for up to ten attempts per iteration, and at least 2,000 per version. A
      * version also needs an example if a collection, optional, nullable field or sealed case was accepted only when

@@ -26,8 +26,9 @@ final class VersionCheck<T> {
     VersionCheck(VersionedCodec<T> codec, FailureReport report) {
         this.codec = codec;
         this.schema = codec.codec().schema();
-        boolean isSealedEvent =
-                codec.codec().recordType().isSealed() && schema.body().fields().size() == 1;
+        boolean isSealedEvent = codec.codec().recordType().isInterface()
+                && codec.codec().recordType().isSealed()
+                && schema.body().fields().size() == 1;
         this.javaStruct = isSealedEvent ? schema.body().fields().get(0).struct() : schema.body();
         this.version = codec.version();
         this.report = report;

@@ -28,6 +28,7 @@ final class SchemaStructs {
 
     private final SchemaNode message;
     private final SchemaFields attributes;
+    private final boolean allowsTagGaps;
     private final Map<String, SchemaNode> common = new LinkedHashMap<>();
     private final Map<String, Resolved> resolved = new HashMap<>();
     private final Set<String> started = new HashSet<>();
@@ -35,7 +36,9 @@ final class SchemaStructs {
     /** A type with the nesting depth and field count that it has when common structs are expanded. */
     private record Resolved(FieldType type, int depth, int fieldCount) {}
 
-    SchemaStructs(SchemaNode message, Versions flexible, boolean asCatalog) {
+    SchemaStructs(SchemaNode message, Versions flexible, boolean asCatalog, boolean isEvent) {
+        // The classes in an event may have gaps, which leave room for the tags of their superclasses.
+        this.allowsTagGaps = isEvent;
         this.message = message;
         this.attributes = new SchemaFields(flexible, asCatalog);
         for (SchemaNode struct : message.array("commonStructs")) {
@@ -104,7 +107,7 @@ final class SchemaStructs {
         return json.error("structs are nested more than " + MAX_DEPTH + " levels deep");
     }
 
-    private static void checkTags(StructSchema struct, List<SchemaNode> declarations) {
+    private void checkTags(StructSchema struct, List<SchemaNode> declarations) {
         int count = struct.tagCount();
         Set<Integer> tags = new HashSet<>();
         for (int i = 0; i < declarations.size(); i++) {
@@ -112,7 +115,7 @@ final class SchemaStructs {
             if (field.hasTag() && !tags.add(field.tag())) {
                 throw declarations.get(i).error("tag", "duplicate tag " + field.tag() + " in " + struct.name());
             }
-            if (field.tag() >= count) {
+            if (field.tag() >= count && !allowsTagGaps) {
                 throw declarations
                         .get(i)
                         .error(

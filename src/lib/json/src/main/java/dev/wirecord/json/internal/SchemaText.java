@@ -1,5 +1,6 @@
 package dev.wirecord.json.internal;
 
+import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
@@ -76,7 +77,7 @@ public final class SchemaText {
                 flexible,
                 json.texts("listeners"),
                 json.flag("latestVersionUnstable"),
-                new SchemaStructs(json, flexible, asCatalog).body(name),
+                new SchemaStructs(json, flexible, asCatalog, MessageAbout.isEvent(about)).body(name),
                 about);
     }
 

@@ -1,0 +1,212 @@
+package dev.wirecord.processor.declaration;
+
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.processor.conversion.AdapterConversion;
+import dev.wirecord.processor.conversion.SealedConversion;
+import dev.wirecord.processor.diagnostic.ClassProblem;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.AnnotationValue;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.NestingKind;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.util.ElementFilter;
+
+/** Reports a class whose fields are not its state, so that encoding them would lose a value or store a secret. */
+final class ClassChecks {
+
+    private final ReadContext context;
+    private final ClassHierarchy hierarchy;
+    private final TypeElement type;
+
+    ClassChecks(ReadContext context, ClassHierarchy hierarchy) {
+        this.context = context;
+        this.hierarchy = hierarchy;
+        this.type = hierarchy.type();
+    }
+
+    /** Reports a class that cannot be a struct at all, and returns whether it can. */
+    boolean checkShape(SourceAnchor use) {
+        String adapter = type.equals(context.root()) ? "" : ", or use " + TypeHints.forType(type.asType());
+        Optional<TypeElement> jdk = hierarchy.superclasses().stream()
+                .filter(ClassHierarchy::isInJdk)
+                .findFirst();
+        if (jdk.isPresent()) {
+            return reject(
+                    use,
+                    "extends " + jdk.orElseThrow() + ", whose state would be lost",
+                    "Hold that state in a field instead" + adapter);
+        }
+        if (type.getNestingKind() == NestingKind.MEMBER && !type.getModifiers().contains(Modifier.STATIC)) {
+            return reject(use, "is an inner class", "Declare it `static`");
+        }
+        boolean hasTransientState =
+                hierarchy.storedFields().size() < hierarchy.fields().size()
+                        && (hierarchy.storedFields().isEmpty()
+                                || hierarchy.methods().stream()
+                                        .anyMatch(method -> name(method).matches("write(Object|Replace|External)")));
+        if (hasTransientState) {
+            return reject(
+                    use, "keeps its state in transient fields, which would be lost", "Remove `transient`" + adapter);
+        }
+        Optional<String> obscured = ElementFilter.typesIn(type.getEnclosedElements()).stream()
+                .map(ClassChecks::name)
+                .filter(nested -> hierarchy.fields().stream()
+                        .anyMatch(field -> name(field).equals(nested)
+                                && !field.getModifiers().contains(Modifier.PRIVATE)))
+                .findFirst();
+        if (obscured.isPresent()) {
+            return reject(
+                    use,
+                    "has a field that obscures its nested type " + obscured.orElseThrow(),
+                    "Rename one of the two, or make the field private");
+        }
+        return checkHiddenFields();
+    }
+
+    private boolean reject(SourceAnchor use, String reason, String advice) {
+        context.report(use, ClassProblem.CLASS_SHAPE, name(type), reason, advice);
+        return false;
+    }
+
+    /** A transient field counts too: its accessors, or its name, would stand for the other field. */
+    private boolean checkHiddenFields() {
+        Map<String, VariableElement> byName = new HashMap<>();
+        boolean isValid = true;
+        for (VariableElement field : hierarchy.storedFields()) {
+            byName.putIfAbsent(name(field), field);
+        }
+        for (VariableElement field : hierarchy.fields()) {
+            VariableElement stored = byName.get(name(field));
+            if (stored != null && !stored.equals(field)) {
+                context.report(
+                        SourceAnchor.at(stored),
+                        ClassProblem.CLASS_FIELD_HIDDEN,
+                        name(field),
+                        owner(stored),
+                        owner(field));
+                isValid = false;
+            }
+        }
+        return isValid;
+    }
+
+    /** Reports the values that JSON would have and the fields lack, and the fields that JSON would omit. */
+    void checkProperties() {
+        List<ExecutableElement> getters = hierarchy.methods().stream()
+                .filter(method ->
+                        method.getParameters().isEmpty() && name(method).matches("(get|is)\\P{Ll}.*"))
+                .filter(method -> hierarchy.method(name(method)).orElseThrow().equals(method))
+                .filter(method -> hierarchy.fields().stream()
+                        .noneMatch(field -> BeanNames.getters(field).contains(name(method))))
+                .sorted(Comparator.comparing(ClassChecks::name))
+                .toList();
+        getters.forEach(this::checkLostProperty);
+        for (VariableElement field : hierarchy.storedFields()) {
+            boolean holdsUnknownTags = ClassHierarchy.typeOf(field).equals(SealedConversion.TAGGED_FIELDS);
+            if (!holdsUnknownTags
+                    && !context.annotation(field, KafkaField.class).isPresent()) {
+                exclusion(name(field), members(field))
+                        .ifPresent(annotation -> context.report(
+                                SourceAnchor.at(field),
+                                ClassProblem.CLASS_FIELD_IGNORED,
+                                name(field),
+                                name(type),
+                                annotation));
+            }
+        }
+    }
+
+    private void checkLostProperty(ExecutableElement getter) {
+        String property = name(getter).replaceFirst("get|is", "");
+        String field = Character.toLowerCase(property.charAt(0)) + property.substring(1);
+        hierarchy
+                .method("set" + property, TypeName.get(getter.getReturnType()))
+                .filter(setter -> !setter.getModifiers().contains(Modifier.PRIVATE)
+                        && !getter.getModifiers().contains(Modifier.PRIVATE))
+                .filter(setter -> exclusion(field, List.of(getter, setter)).isEmpty())
+                .ifPresent(setter -> context.report(
+                        SourceAnchor.at(getter),
+                        ClassProblem.CLASS_PROPERTY_LOST,
+                        name(getter),
+                        name(setter),
+                        name(type),
+                        field));
+    }
+
+    private List<Element> members(VariableElement field) {
+        Stream<ExecutableElement> accessors = hierarchy.methods().stream()
+                .filter(method -> (method.getParameters().isEmpty()
+                                ? BeanNames.getters(field)
+                                : BeanNames.setters(field))
+                        .contains(name(method)));
+        return Stream.<Element>concat(Stream.of(field), accessors).toList();
+    }
+
+    /** Returns the annotation that keeps a property out of the JSON that is written. Simple names cover other mappers too. */
+    private Optional<String> exclusion(String property, List<Element> members) {
+        return Stream.concat(members.stream(), hierarchy.classes().stream())
+                .flatMap(element -> element.getAnnotationMirrors().stream())
+                .filter(mirror -> excludes(mirror, property))
+                .map(mirror -> "@" + name(mirror.getAnnotationType().asElement()))
+                .findFirst();
+    }
+
+    private static boolean excludes(AnnotationMirror mirror, String property) {
+        return switch (name(mirror.getAnnotationType().asElement())) {
+            case "JsonIgnore", "JsonbTransient" -> !values(mirror, "value").contains("false");
+            case "JsonProperty" -> values(mirror, "access").contains("WRITE_ONLY");
+            case "JsonIgnoreProperties" ->
+                values(mirror, "value").contains(property)
+                        && !values(mirror, "allowGetters").contains("true");
+            default -> false;
+        };
+    }
+
+    private static List<String> values(AnnotationMirror mirror, String attribute) {
+        return mirror.getElementValues().entrySet().stream()
+                .filter(entry -> name(entry.getKey()).equals(attribute))
+                .map(entry -> entry.getValue().getValue())
+                .flatMap(value -> value instanceof List<?> list
+                        ? list.stream().map(each -> ((AnnotationValue) each).getValue())
+                        : Stream.of(value))
+                .map(value -> value instanceof Element constant ? name(constant) : value.toString())
+                .toList();
+    }
+
+    /** Reports the classes without {@code equals} on which the equality of a set's elements depends. */
+    static void checkSetElement(ReadContext context, JavaType element, TypeUse use) {
+        StructDeclaration struct = element.struct();
+        // An adapted type has its own equality, whatever it is converted to.
+        if (struct == null || element.conversion() instanceof AdapterConversion) {
+            return;
+        }
+        TypeElement type = struct.element();
+        if (type == null || type.getKind() != ElementKind.CLASS) {
+            struct.components().forEach(field -> checkSetElement(context, field.type(), use));
+        } else if (ClassHierarchy.of(type)
+                .method("equals", TypeName.get(Object.class))
+                .isEmpty()) {
+            context.report(use.anchor(), ClassProblem.CLASS_WITHOUT_EQUALS, name(type), use.component());
+        }
+    }
+
+    private static String owner(Element member) {
+        return String.valueOf(member.getEnclosingElement()).replaceFirst(".*\\.", "");
+    }
+
+    private static String name(Element element) {
+        return element.getSimpleName().toString();
+    }
+}

@@ -1,0 +1,17 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+
+class Input {
+
+    @KafkaEvent
+    static class Transfer {
+        // ^ [ClassConstructor] Transfer has no constructor that the codec can call. Add a public one without parameters, or one whose parameters have the names and types of its fields.
+        String from;
+        String to;
+
+        private Transfer() {}
+
+        Transfer(String source, String target) {}
+    }
+}
