@@ -99,7 +99,7 @@ final class Utf8Decoder {
     }
 
     /** Whether all bytes are ASCII; no for up to seven at the very start of the array. */
-    private static boolean isAscii(byte[] bytes, int offset, int length) {
+    static boolean isAscii(byte[] bytes, int offset, int length) {
         int last = offset + length - Long.BYTES;
         if (length < Long.BYTES) {
             // What is before the string is shifted out.
