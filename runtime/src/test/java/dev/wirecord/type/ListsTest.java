@@ -193,8 +193,10 @@ class ListsTest {
     }
 
     @Test
-    void anEmptyListOfObjectsIsTheJdks() {
-        assertSame(List.of(), ObjectList.wrap(new String[0]));
+    void anEmptyListOfObjectsIsSharedAndCanBeSearchedForNull() {
+        assertSame(ObjectList.of(), ObjectList.wrap(new String[0]));
+        assertEquals(List.of(), ObjectList.of());
+        assertEquals(-1, ObjectList.of().indexOf(null));
     }
 
     @Test
