@@ -146,12 +146,11 @@ final class ClusterDiscovery {
      * Repeats it once if the cluster was down at start.
      */
     synchronized void await() {
-        Supplier<UpstreamConnection> connections = retry;
-        if (running == null && connections != null) {
+        while (Monitors.await(this, () -> running == null, TIMEOUT.toNanos()) && retry != null) {
+            Supplier<UpstreamConnection> connections = retry;
             retry = null;
             launch(connections.get());
         }
-        Monitors.await(this, () -> running == null, TIMEOUT.toNanos());
     }
 
     private synchronized void cancelRetry() {
