@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** Writes the records of the WideRecords benchmark into the source directory that is its only argument. */
+/** Writes the records of the WideRecords, NullableEvents and SealedEvents benchmarks into the source directory that is its only argument. */
 public final class WideRecordSources {
 
     /** A component type, and an expression for a random value other than the default, which would not be written. */
@@ -35,6 +35,62 @@ public final class WideRecordSources {
             }
             """;
 
+    /** The components of a sparse event. Half of them are strings, as in a row of a database. */
+    private static final List<Component> SPARSE_CYCLE = List.of(
+            new Component("String", "events.orderId()"),
+            new Component("Long", "(long) events.below(10_000_000)"),
+            new Component("String", "\"note \" + events.below(1_000)"),
+            new Component("java.time.Instant", "events.time()"),
+            new Component("String", "\"c\" + events.below(100)"),
+            new Component("Integer", "events.below(1_000)"),
+            new Component("String", "\"user\" + events.below(100_000) + \"@example.com\""),
+            new Component("Boolean", "events.below(2) == 0"),
+            new Component("String", "\"+1555\" + events.below(10_000_000)"),
+            new Component("java.math.BigDecimal", "events.amount(100_000)"));
+
+    private static final int SPARSE_WIDTH = 60;
+
+    private static final String SPARSE_TEMPLATE = """
+            package dev.wirecord.jmh.wide;
+
+            import dev.wirecord.annotation.KafkaEvent;
+            import dev.wirecord.jmh.value.Events;
+
+            @KafkaEvent
+            public record SparseEvent(
+                    %s) {
+
+                public static SparseEvent random(Events events) {
+                    return new SparseEvent(%s);
+                }
+            }
+            """;
+
+    private static final String SEALED_TEMPLATE = """
+            package dev.wirecord.jmh.wide;
+
+            import dev.wirecord.annotation.KafkaCode;
+            import dev.wirecord.annotation.KafkaEvent;
+            import dev.wirecord.annotation.KafkaUnknown;
+            import dev.wirecord.jmh.value.Events;
+            import dev.wirecord.type.TaggedFields;
+
+            @KafkaEvent
+            public sealed interface Sealed%1$s {
+                %2$s
+
+                @KafkaUnknown
+                record Other(TaggedFields fields) implements Sealed%1$s {}
+
+                static Sealed%1$s random(Events events) {
+                    return switch (events.below(%1$s)) {
+                        %3$s
+                        default -> throw new AssertionError();
+                    };
+                }
+            }
+            """;
+
     private WideRecordSources() {}
 
     public static void main(String[] args) throws IOException {
@@ -42,6 +98,34 @@ public final class WideRecordSources {
         for (int width : List.of(50, 70, 150)) {
             Files.writeString(directory.resolve("Wide" + width + ".java"), source(width));
         }
+        Files.writeString(directory.resolve("SparseEvent.java"), sparseSource());
+        for (int cases : List.of(5, 50)) {
+            Files.writeString(directory.resolve("Sealed" + cases + ".java"), sealedSource(cases));
+        }
+    }
+
+    private static String sparseSource() {
+        StringJoiner components = new StringJoiner(",\n        ");
+        StringJoiner values = new StringJoiner(", ");
+        for (int i = 0; i < SPARSE_WIDTH; i++) {
+            Component component = SPARSE_CYCLE.get(i % SPARSE_CYCLE.size());
+            components.add(component.type() + " field" + i);
+            values.add("events.sparse(" + component.value() + ")");
+        }
+        return SPARSE_TEMPLATE.formatted(components, values);
+    }
+
+    private static String sealedSource(int cases) {
+        StringJoiner records = new StringJoiner("\n    ");
+        StringJoiner values = new StringJoiner("\n            ");
+        for (int code = 0; code < cases; code++) {
+            records.add(
+                    "@KafkaCode(%1$s) record Step%1$s(java.util.UUID id, String order, int count) implements Sealed%2$s {}"
+                            .formatted(code, cases));
+            values.add("case %1$s -> new Step%1$s(events.eventId(), events.orderId(), events.below(100));"
+                    .formatted(code));
+        }
+        return SEALED_TEMPLATE.formatted(cases, records, values);
     }
 
     private static String source(int width) {

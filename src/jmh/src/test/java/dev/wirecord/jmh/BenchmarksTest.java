@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.jmh.report.RatioTable;
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.annotations.Mode;
@@ -41,5 +44,14 @@ class BenchmarksTest {
         assertTrue(table.indexOf("| TopicValues CLICK serialize |") > table.indexOf("protobuf/ours"), table);
         assertTrue(table.indexOf("| LargeValues serialize |") > table.indexOf("ours/baseline"), table);
         assertEquals(0, table.lines().filter(line -> line.contains("NaN")).count(), table);
+    }
+
+    @Test
+    void everyRequestAndResponseIsCompared() {
+        List<String> lines = AllMessages.measure(0, 1, 1);
+        long apis = Stream.of(ApiKeys.values()).filter(ApiKeys::hasValidVersion).count();
+        assertTrue(
+                lines.get(lines.size() - 1).startsWith("encode of " + 2 * apis + " messages: median"),
+                lines.toString());
     }
 }

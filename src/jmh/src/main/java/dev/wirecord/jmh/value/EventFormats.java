@@ -26,7 +26,8 @@ public final class EventFormats {
         return serde(values(), OrderPlacedCodec.INSTANCE);
     }
 
-    private static <T> Format<T> serde(Supplier<T> values, MessageCodec<T> codec) {
+    /** Returns the serde of a codec. */
+    public static <T> Format<T> serde(Supplier<T> values, MessageCodec<T> codec) {
         return new Format<>(
                 values,
                 codec.recordType(),

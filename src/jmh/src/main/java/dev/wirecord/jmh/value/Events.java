@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -92,19 +93,74 @@ public final class Events {
                 labels());
     }
 
-    private UUID eventId() {
+    InvoiceIssued invoiceIssued() {
+        List<InvoiceIssued.Charge> charges = list(1, 7, this::charge);
+        return new InvoiceIssued(
+                eventId(),
+                inPercent(80, eventId()),
+                "INV-2026-" + random.nextInt(1_000_000),
+                time(),
+                LocalDate.ofEpochDay(random.nextInt(20_700, 20_760)),
+                inPercent(40, time()),
+                anyOf(InvoiceIssued.State.values()),
+                party(5),
+                party(100_000),
+                charges,
+                charges.stream().map(InvoiceIssued.Charge::amount).reduce(BigDecimal.ZERO, BigDecimal::add));
+    }
+
+    private InvoiceIssued.Party party(int population) {
+        int number = random.nextInt(population);
+        return new InvoiceIssued.Party(knownId(number), "Company " + number, inPercent(70, 4_000_000L + number));
+    }
+
+    private InvoiceIssued.Charge charge() {
+        BigDecimal rate = amount(50_000);
+        int quantity = random.nextInt(1, 10);
+        return new InvoiceIssued.Charge(
+                knownId(random.nextInt(500)),
+                inPercent(60, time()),
+                rate,
+                quantity,
+                rate.multiply(BigDecimal.valueOf(quantity)),
+                list(
+                        1,
+                        2,
+                        () -> new InvoiceIssued.Levy(
+                                anyOf(InvoiceIssued.Duty.values()),
+                                BigDecimal.valueOf(500L * random.nextInt(1, 6), 2),
+                                amount(10_000))));
+    }
+
+    /** Returns the id of a company or a product, which recurs in a topic. */
+    private static UUID knownId(int number) {
+        SplittableRandom bits = new SplittableRandom(number);
+        return new UUID(bits.nextLong(), bits.nextLong());
+    }
+
+    /** Returns a value for a component of a wide record, or in 35 of 60 cases null. */
+    public <T> @Nullable T sparse(T value) {
+        return random.nextInt(60) < 35 ? null : value;
+    }
+
+    /** Returns a number below the bound. */
+    public int below(int bound) {
+        return random.nextInt(bound);
+    }
+
+    public UUID eventId() {
         return new UUID(random.nextLong(), random.nextLong());
     }
 
-    private String orderId() {
+    public String orderId() {
         return "ORD-2026-" + random.nextInt(100_000_000);
     }
 
-    private Instant time() {
+    public Instant time() {
         return Instant.ofEpochSecond(1_790_000_000L + random.nextInt(600), 1_000L * random.nextInt(1_000_000));
     }
 
-    private BigDecimal amount(int maxCents) {
+    public BigDecimal amount(int maxCents) {
         return BigDecimal.valueOf(random.nextInt(1, maxCents), 2);
     }
 

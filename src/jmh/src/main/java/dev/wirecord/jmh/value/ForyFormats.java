@@ -1,5 +1,6 @@
 package dev.wirecord.jmh.value;
 
+import dev.wirecord.jmh.wide.SparseEvent;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,7 +43,9 @@ public enum ForyFormats {
                 OrderPlaced.class,
                 PaymentCaptured.class,
                 ParcelScanned.class,
-                CustomerUpdated.class)) {
+                CustomerUpdated.class,
+                InvoiceIssued.class,
+                SparseEvent.class)) {
             fory.register(type);
             Stream.of(type.getDeclaredClasses()).forEach(fory::register);
         }

@@ -24,4 +24,11 @@ class SizesTest {
 
         assertTrue(Page.read("reference/speed.md").text().contains(cells), shape + " " + cells);
     }
+
+    @ParameterizedTest
+    @EnumSource
+    void theManualHasTheMeasuredSizesOfTheInvoice(InvoiceSizes encoding) throws IOException {
+        String cells = "| " + encoding.raw() + " | " + encoding.inZstdBatch() + " |";
+        assertTrue(Page.read("reference/speed.md").text().contains(cells), encoding + " " + cells);
+    }
 }

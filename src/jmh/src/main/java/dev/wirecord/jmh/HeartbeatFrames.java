@@ -1,0 +1,64 @@
+package dev.wirecord.jmh;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.frame.Frames;
+import dev.wirecord.jmh.message.CommonApi;
+import dev.wirecord.jmh.message.Draw;
+import dev.wirecord.kafka.KafkaCodecs;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+
+/** Decodes the whole frame of a Heartbeat response, which is so small that the fixed cost of a frame dominates. */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+public class HeartbeatFrames {
+
+    private static final int SLOTS = 64;
+
+    /** How often other messages are encoded and decoded first. */
+    @Param("2000")
+    public int profile;
+
+    private final Frames frames = new Frames(CodecRegistry.of(new KafkaCodecs()));
+    private final ByteBuffer[] responses = new ByteBuffer[SLOTS];
+    private short apiKey;
+    private short version;
+    private int slot;
+
+    @Setup(Level.Trial)
+    public void setUp() {
+        Profile.make(profile);
+        Draw draw = Draw.ascii(1);
+        for (int i = 0; i < SLOTS; i++) {
+            Exchange exchange = Exchange.of(frames, CommonApi.HEARTBEAT, CommonApi.HEARTBEAT.request(draw), draw);
+            responses[i] = ByteBuffer.wrap(exchange.encodeResponse(frames));
+            exchange.verifyDecoding(frames, ByteBuffer.wrap(exchange.encodeRequest(frames)), responses[i]);
+            apiKey = exchange.apiKey();
+            version = exchange.version();
+        }
+    }
+
+    private ByteBuffer next() {
+        return responses[slot++ & (SLOTS - 1)].rewind();
+    }
+
+    @Benchmark
+    public Object decodeResponseOurs() {
+        return frames.decodeResponse(next(), apiKey, version);
+    }
+
+    @Benchmark
+    public Object decodeResponseKafka() {
+        return KafkaFrames.decodeResponse(next(), apiKey, version);
+    }
+}
