@@ -81,7 +81,7 @@ class WideRecordsTest {
                     record EvolvedRequest(%s) {}
                 }
                 """.formatted(
-                        components(60, "String", "Optional<Instant>", "List<Point>", "Instant"),
+                        components(60, "String", "Optional<List<Instant>>", "List<Point>", "short"),
                         components(168, "long", "int", "double", "UUID"),
                         components(
                                 253,
@@ -180,8 +180,8 @@ class WideRecordsTest {
         MessageCodec<?> codec = code.codec("Nested");
         Object message = Samples.message(codec, 2, Filling.VALUES);
         Object row = Values.get(codec.recordType().getRecordComponents()[0], message);
-        Object invalid = with(with(row, "f2", Arrays.asList((Object) null)), "f59", Instant.MAX);
-        assertEquals(Optional.of("first.f59"), invalidField(codec, with(message, "first", invalid)));
+        Object invalid = with(with(row, "f2", Arrays.asList((Object) null)), "f57", Optional.of(List.of(Instant.MAX)));
+        assertEquals(Optional.of("first.f57[0]"), invalidField(codec, with(message, "first", invalid)));
     }
 
     @Test
