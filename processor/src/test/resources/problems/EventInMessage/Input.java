@@ -23,8 +23,10 @@ class Input {
     }
 
     @KafkaEvent
+    @SuppressWarnings("wirecord")
     record Order(String customer) {}
 
     @KafkaEvent
+    @SuppressWarnings("wirecord")
     record Orders(List<Order> orders) {}
 }

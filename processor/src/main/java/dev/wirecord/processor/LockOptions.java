@@ -25,16 +25,22 @@ record LockOptions(@Nullable String file, String mode) {
         return new LockOptions(options.get(FILE), Objects.toString(options.getOrDefault(MODE, "update"), ""));
     }
 
-    boolean isCheckOnly() {
+    /** Returns whether the file is only read, as in the modes {@code check} and {@code compare}. */
+    boolean isReadOnly() {
+        return requiresCurrentFile() || mode.equals("compare");
+    }
+
+    /** Returns whether the file must have everything that {@code update} mode would write. */
+    boolean requiresCurrentFile() {
         return mode.equals("check");
     }
 
     /** Reports options that would silently disable the check. */
     void validate(SourceAnchor anchor, Diagnostics diagnostics) {
-        if (!isCheckOnly() && !mode.equals("update")) {
+        if (!isReadOnly() && !mode.equals("update")) {
             diagnostics.report(anchor, LockProblem.LOCK_MODE, mode);
-        } else if (isCheckOnly() && file == null) {
-            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING);
+        } else if (isReadOnly() && file == null) {
+            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, mode);
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.diagnostic.TypeProblem;
 import dev.wirecord.processor.lock.WireLock;
 import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.schema.MessageSchema;
@@ -38,7 +39,7 @@ final class LockSession {
         this.compiled = compiled;
         this.reporter = reporter;
         this.options = LockOptions.of(environment);
-        if (options.file() != null && !options.isCheckOnly()) {
+        if (options.file() != null && !options.isReadOnly()) {
             // A method reference would load javac's API under other compilers too.
             JavacEnvironment.unwrap(environment).ifPresent(javac -> outcome = JavacOutcome.listen(javac));
         }
@@ -64,13 +65,7 @@ final class LockSession {
         options.validate(anchor, diagnostics);
         String file = options.file();
         if (file == null) {
-            messages.stream()
-                    .filter(message -> message.model().structs().stream()
-                            .anyMatch(struct -> struct.access() instanceof ClassAccess))
-                    .forEach(message -> diagnostics.report(
-                            SourceAnchor.at(message.type()),
-                            ClassProblem.CLASS_WITHOUT_LOCK,
-                            message.type().getSimpleName()));
+            reportUnlocked(messages, output, diagnostics);
             return;
         }
         WireLock found = new WireLock(file, anchor, diagnostics);
@@ -82,9 +77,26 @@ final class LockSession {
                     .isPresent();
             messages.forEach(message -> found.followKey(message.model(), keepsBlock));
             addStableVersions(found, messages, earlier);
+            found.noteMoved(record ->
+                    output.isElsewhere(record, compiled) && message(record).isPresent());
         } else if (!output.isOfTests()) {
             // Not an error, because modules and source sets can inherit the option with another module's lock.
             diagnostics.report(anchor, LockProblem.LOCK_NOT_APPLIED, file, Collections.min(found.records()));
+        }
+    }
+
+    /** Warns about each event with a class, and prints one note for all other events. */
+    private static void reportUnlocked(List<ListedMessage> messages, ClassOutput output, Diagnostics diagnostics) {
+        boolean needsNote = !output.isOfTests();
+        for (ListedMessage message : messages) {
+            SourceAnchor anchor = SourceAnchor.at(message.type());
+            if (message.model().structs().stream().anyMatch(struct -> struct.access() instanceof ClassAccess)) {
+                diagnostics.report(
+                        anchor, ClassProblem.CLASS_WITHOUT_LOCK, message.type().getSimpleName());
+            } else if (needsNote && message.declaration().isEvent() && !anchor.isMeant()) {
+                diagnostics.report(anchor, TypeProblem.EVENT_WITHOUT_LOCK);
+                needsNote = false;
+            }
         }
     }
 
@@ -135,16 +147,14 @@ final class LockSession {
         }
         Diagnostics diagnostics = checked.checkRemoved(record -> message(record).isEmpty());
         print(diagnostics);
-        if (errorRaised
-                || !diagnostics.isClean()
-                || (options.isCheckOnly() ? checked.isUpToDate() : !checked.hasUpdates())) {
+        if (errorRaised || !diagnostics.isClean()) {
             return;
         }
-        if (options.isCheckOnly()) {
-            print(checked.reportOutOfDate());
-        } else if (outcome != null) {
+        if (options.isReadOnly()) {
+            print(options.requiresCurrentFile() ? checked.checkUpToDate() : checked.checkExists());
+        } else if (checked.hasUpdates() && outcome != null) {
             outcome.onSuccess(() -> print(checked.write()));
-        } else {
+        } else if (checked.hasUpdates()) {
             print(checked.write());
         }
     }

@@ -44,8 +44,8 @@ final class OrphanedLockCheck {
         if (file != null) {
             new WireLock(file, anchor, diagnostics).checkRemoved(record -> {
                 TypeElement type = environment.getElementUtils().getTypeElement(record);
-                // A module may inherit the option without seeing the locked records, so only check mode is strict.
-                return type == null ? options.isCheckOnly() : compiled.has(type);
+                // A module may inherit the option without seeing the locked records, so update mode is lenient.
+                return type == null ? options.isReadOnly() : compiled.has(type);
             });
         }
         return diagnostics;

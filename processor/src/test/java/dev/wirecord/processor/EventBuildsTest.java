@@ -30,13 +30,16 @@ class EventBuildsTest {
     private static final JavaFileObject WINE =
             source("lib.Wine", "public record Wine(String name, java.time.Year year) {}");
 
+    private static final String WITHOUT_LOCK = "@SuppressWarnings(\"wirecord\") ";
+
     @TempDir
     Path classes;
 
     private static JavaFileObject event(String name, String components) {
         return source(
                 "app." + name,
-                "@KafkaEvent(adapters = Years.class) public record %s(%s) {}".formatted(name, components));
+                WITHOUT_LOCK
+                        + "@KafkaEvent(adapters = Years.class) public record %s(%s) {}".formatted(name, components));
     }
 
     @Test
@@ -76,7 +79,8 @@ class EventBuildsTest {
                         YEARS,
                         source(
                                 "app.Sale",
-                                "@KafkaEvent(adapters = Years.class) sealed interface Sale permits Sold, Rest {}"),
+                                WITHOUT_LOCK
+                                        + "@KafkaEvent(adapters = Years.class) sealed interface Sale permits Sold, Rest {}"),
                         source("app.Sold", "@KafkaCode(0) record Sold(java.time.Year year) implements Sale {}"),
                         source(
                                 "app.Rest",
@@ -115,7 +119,8 @@ class EventBuildsTest {
                         }
                         """));
 
-        assertEquals(List.of(), compilation.diagnostics());
+        assertEquals(1, compilation.diagnostics().size());
+        assertThat(compilation).hadNoteContaining("[EventWithoutLock]");
         assertThat(compilation)
                 .generatedSourceFile("app.SoldCodec")
                 .contentsAsUtf8String()

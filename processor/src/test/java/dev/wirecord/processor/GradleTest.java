@@ -76,7 +76,8 @@ class GradleTest {
 
     @Test
     void anEventCausesAFullCompilation() {
-        Map<String, String> causes = causes(source("org.example.Order", "@KafkaEvent public record Order(Long id) {}"));
+        Map<String, String> causes = causes(source(
+                "org.example.Order", "@SuppressWarnings(\"wirecord\") @KafkaEvent public record Order(Long id) {}"));
         kinds().keySet().forEach(declared -> assertNull(causes.get(declared), declared));
         assertEquals(
                 CodecProcessor.class.getName() + " is not incremental", causes.get(CodecProcessor.class.getName()));

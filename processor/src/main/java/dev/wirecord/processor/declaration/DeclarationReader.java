@@ -191,7 +191,9 @@ public final class DeclarationReader {
                                 .map(component -> components.read(component, docs))
                                 .toList(),
                 new RetiredReader(context, components).read(element),
-                new RecordAccess(RecordElements.isOverloaded(element)));
+                new RecordAccess(
+                        RecordElements.isOverloaded(element),
+                        RecordElements.hasOwnConstructor(context.elements(), element) && !context.isImported(element)));
     }
 
     /** Declares the only field of a sealed event: a required component of the interface's type. */

@@ -43,10 +43,19 @@ public final class Nullness {
      * annotation may be invisible in class files.
      */
     public static Set<String> nullableMembers(TypeElement record) {
+        return members(record, Set.of("Nullable"));
+    }
+
+    /** Returns the names of the members that have any library's non-null annotation, like {@link #nullableMembers}. */
+    static Set<String> nonNullMembers(TypeElement record) {
+        return members(record, Set.of("NonNull", "Nonnull", "NotNull"));
+    }
+
+    private static Set<String> members(TypeElement record, Set<String> annotations) {
         // Depending on its targets, the annotation lands on the component, field, accessor or constructor parameter.
         return Stream.concat(RecordElements.components(record).stream(), record.getEnclosedElements().stream())
                 .flatMap(member -> declarations(record, member))
-                .filter(element -> isNullable(element) || isNullableType(element.asType()))
+                .filter(element -> hasAny(element, annotations) || typeHasAny(element.asType(), annotations))
                 .map(element -> element.getSimpleName().toString())
                 .collect(Collectors.toSet());
     }
@@ -65,15 +74,16 @@ public final class Nullness {
         return elements.stream().map(element -> TypeName.get(element.asType())).toList();
     }
 
-    private static boolean isNullableType(TypeMirror type) {
+    private static boolean typeHasAny(TypeMirror type, Set<String> annotations) {
         // `@Nullable byte[]` annotates the primitive, but can only mean the array.
-        return isNullable(type) || (type instanceof ArrayType array && isNullable(array.getComponentType()));
+        return hasAny(type, annotations)
+                || (type instanceof ArrayType array && hasAny(array.getComponentType(), annotations));
     }
 
-    private static boolean isNullable(AnnotatedConstruct construct) {
+    private static boolean hasAny(AnnotatedConstruct construct, Set<String> annotations) {
         return construct.getAnnotationMirrors().stream()
-                .anyMatch(mirror ->
-                        mirror.getAnnotationType().asElement().getSimpleName().contentEquals("Nullable"));
+                .anyMatch(mirror -> annotations.contains(
+                        mirror.getAnnotationType().asElement().getSimpleName().toString()));
     }
 
     /** The name with {@code @Nullable} if one of the places where it was read has that. */

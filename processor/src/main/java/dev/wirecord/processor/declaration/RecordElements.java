@@ -1,5 +1,6 @@
 package dev.wirecord.processor.declaration;
 
+import com.palantir.javapoet.TypeName;
 import java.util.List;
 import java.util.Objects;
 import javax.lang.model.element.Element;
@@ -8,6 +9,7 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
 
 /** Finds the members of a record. */
 final class RecordElements {
@@ -29,6 +31,29 @@ final class RecordElements {
             }
         }
         return component;
+    }
+
+    /** Returns whether a record declares its canonical constructor. A class file does not tell, so it may. */
+    static boolean hasOwnConstructor(Elements elements, TypeElement record) {
+        List<TypeName> components =
+                components(record).stream().map(ClassHierarchy::typeOf).toList();
+        return ElementFilter.constructorsIn(record.getEnclosedElements()).stream()
+                .filter(each -> each.getParameters().stream()
+                        .map(ClassHierarchy::typeOf)
+                        .toList()
+                        .equals(components))
+                .anyMatch(canonical -> isExplicit(elements, canonical));
+    }
+
+    private static boolean isExplicit(Elements elements, ExecutableElement constructor) {
+        try {
+            // The Eclipse compiler reports every origin as explicit, so only its own model can tell.
+            Object binding = constructor.getClass().getField("_binding").get(constructor);
+            return Boolean.FALSE.equals(
+                    binding.getClass().getMethod("isImplicit").invoke(binding));
+        } catch (ReflectiveOperationException notEclipse) {
+            return elements.getOrigin(constructor) == Elements.Origin.EXPLICIT;
+        }
     }
 
     /** Returns whether arguments need exactly the components' types to select the canonical constructor. */

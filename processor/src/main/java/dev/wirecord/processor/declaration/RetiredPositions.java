@@ -1,6 +1,7 @@
 package dev.wirecord.processor.declaration;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ public final class RetiredPositions {
         return placed(struct).contains(retired);
     }
 
-    /** Returns the field that {@code after} names. A component wins over a retired field whose name it has reused. */
+    /** Returns the field that {@code after} names. An untagged component wins over a retired field of the same name. */
     public static Optional<FieldDeclaration> predecessor(FieldDeclaration retired, StructDeclaration struct) {
         String name = retired.after().value();
         return Stream.concat(
@@ -35,7 +36,7 @@ public final class RetiredPositions {
                                 .filter(field -> field.component().equals(name)),
                         struct.retired().stream()
                                 .filter(field -> field.component().endsWith("." + name)))
-                .findFirst();
+                .min(Comparator.comparing(field -> !field.hasPosition()));
     }
 
     private static List<FieldDeclaration> placed(StructDeclaration struct) {

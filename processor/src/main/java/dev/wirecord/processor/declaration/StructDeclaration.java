@@ -5,8 +5,11 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.ClassAccess;
+import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.processor.model.StructAccess;
 import java.util.List;
+import java.util.Optional;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
 /**
@@ -66,6 +69,19 @@ public record StructDeclaration(
     /** Returns whether fields can have initializers, which decoding overwrites. */
     public boolean hasInitializers() {
         return access instanceof ClassAccess;
+    }
+
+    /** Returns why a null in the field may be rejected or replaced when the struct is constructed; empty if it is not. */
+    public Optional<String> nullHazard(FieldDeclaration field) {
+        Element member = field.anchor().element();
+        if (member.getEnclosingElement() instanceof TypeElement owner
+                && Nullness.nonNullMembers(owner)
+                        .contains(member.getSimpleName().toString())) {
+            return Optional.of("it is annotated as non-null");
+        }
+        return access instanceof RecordAccess record && record.hasOwnConstructor()
+                ? Optional.of(className.simpleName() + " has its own canonical constructor")
+                : Optional.empty();
     }
 
     /** Returns the fields of the schema in its order: the retired ones, and all components but {@code TaggedFields}. */

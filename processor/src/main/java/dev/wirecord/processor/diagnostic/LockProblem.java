@@ -7,6 +7,8 @@ public enum LockProblem implements ProblemType {
     LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s. %s."),
     LOCK_ANNOTATION_CHANGED(
             "This record is locked as a %s, and %s gives it other bytes: an event is flexible, starts at version 1, and has nullable references and exact times. Restore %1$s, and declare a new record for the new format. Or, if it was never released, delete the block of %3$s in the wire lock."),
+    LOCK_BECAME_SEALED(
+            "%s is locked as a single event, and a sealed interface has other bytes, so neither could read the other's values. Restore it, and declare the sealed interface under another name, for a new topic. Or, if it was never released, delete the block of %s in the wire lock."),
     LOCK_VERSIONS_REMOVED(
             "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
@@ -67,6 +69,12 @@ public enum LockProblem implements ProblemType {
     LOCK_INITIALIZER(
             Kind.NOTE,
             "%s is new, so decoding sets it to null for all values without it, whatever its initializer is. If %s does not accept null there, %s."),
+    LOCK_NULL_NEW(
+            Kind.NOTE,
+            "%s is new, so it is null in all values without it, and %s. If null is rejected, those values are unreadable; if it is replaced, they change their bytes when they are rewritten. In either case, %s."),
+    LOCK_NULL_RETIRED(
+            Kind.NOTE,
+            "%s is retired, so released programs read it as null, and %s. If they reject null, they stop at every new value: move it back until all of them accept null."),
     LOCK_OLD_CLIENTS(
             Kind.NOTE,
             "%s %s, so when a handler %s, clients of earlier versions get an error although their request was processed. %s."),
@@ -76,6 +84,12 @@ public enum LockProblem implements ProblemType {
     LOCK_DRAFT_CHANGED(
             Kind.NOTE,
             "Draft version %s of %s has changed, but programs that were built with the earlier draft still read it in its old layout, and may misread it. If any are deployed, upgrade them before this version is written, and discard the values that were stored in it."),
+    LOCK_DRAFT_TAG(
+            Kind.NOTE,
+            "%s has tag %s in versions %s, but programs that were built with draft version %s know that tag only in the draft, and reject it in earlier versions. If any are deployed, upgrade them before you set the field."),
+    LOCK_RECORD_MOVED(
+            Kind.NOTE,
+            "%s is now in a dependency, so its block in %s is no longer checked. Move the block to the wire lock of that module, in place of any that a build has written there."),
     LOCK_NOT_APPLIED(
             Kind.NOTE,
             "The messages of this compilation are not locked, because all blocks of %s belong to records on the class path, such as %s. If those records have moved, move their blocks to the wire lock of their module. Otherwise pass this module its own `-Awirecord.lock=<file>`."),
@@ -91,10 +105,11 @@ public enum LockProblem implements ProblemType {
     LOCK_ENCODING(
             "Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file from version control."),
     LOCK_MODE(
-            "wirecord.lock.mode must be \"update\" or \"check\", but was \"%s\". Pass `-Awirecord.lock.mode=check`, or remove the option."),
-    LOCK_OPTION_MISSING(
-            "wirecord.lock.mode is \"check\", but no wire lock is configured. Pass `-Awirecord.lock=<file>`."),
+            "wirecord.lock.mode must be \"update\", \"check\" or \"compare\", but was \"%s\". Correct the option, or remove it."),
+    LOCK_OPTION_MISSING("wirecord.lock.mode is \"%s\", but no wire lock is configured. Pass `-Awirecord.lock=<file>`."),
     LOCK_OUT_OF_DATE("The wire lock %s %s. Compile without `-Awirecord.lock.mode=check`, and commit the file."),
+    LOCK_MISSING(
+            "The wire lock %s does not exist, so there is nothing to compare with. Restore it from version control or, if nothing is released yet, create it as an empty file."),
     LOCK_FILE(
             "The wire lock %s cannot be %s: %s. Check that `-Awirecord.lock=<file>` names a file in an existing directory, and the permissions of both.");
 

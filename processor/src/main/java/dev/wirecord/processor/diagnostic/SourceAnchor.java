@@ -41,7 +41,7 @@ public record SourceAnchor(Element element, AnnotationMirror annotation, Annotat
      * Whether what may be a slip is sure to be meant: the place stands in something with {@code
      * @SuppressWarnings("wirecord")}, or in a file that is imported as it is.
      */
-    boolean isMeant() {
+    public boolean isMeant() {
         if (!place.isEmpty()) {
             return true;
         }

@@ -31,6 +31,9 @@ public enum TypeProblem implements ProblemType {
     EVENT_WITHOUT_FALLBACK(
             Kind.NOTE,
             "%s has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown record %s(TaggedFields fields) implements %1$s {}` to it."),
+    EVENT_WITHOUT_LOCK(
+            Kind.NOTE,
+            "The events of this compilation have no wire lock, so an edit can make stored values unreadable without a compile error. Pass `-Awirecord.lock=<file>`, and commit the file."),
     EVENT_AND_MESSAGE(
             "%s has both @KafkaEvent and @KafkaMessage, which give it different bytes. Keep the one that it was released with."),
     EVENT_IN_MESSAGE(

@@ -21,6 +21,19 @@ final class FieldOrder {
                 .toList();
     }
 
+    /** Returns whether the field at an index has the position of a locked one, among the fields that have a partner. */
+    static boolean fits(List<FieldPair> pairs, int index, LockedField field, List<LockedField> locked) {
+        for (int i = 0; i < pairs.size(); i++) {
+            LockedField other = pairs.get(i).locked();
+            if (other != null
+                    && other.positional().intersects(field.positional())
+                    && (i < index) != (locked.indexOf(other) < locked.indexOf(field))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The longest sequence of fields that follow each other in the lock too. */
     private static List<FieldPair> longestInOrder(List<FieldPair> placed, List<LockedField> locked) {
         List<List<FieldPair>> endingAt = new ArrayList<>();

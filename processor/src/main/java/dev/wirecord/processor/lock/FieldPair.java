@@ -16,7 +16,7 @@ import java.util.function.BiPredicate;
 record FieldPair(FieldDeclaration declaration, LockedField now, LockedField locked) {
 
     /**
-     * Finds what belongs together, by name; of the rest those are one field renamed whose bytes are the same.
+     * Finds what belongs together, by name; of the rest those are one field renamed whose bytes and position are the same.
      *
      * @param unpaired the pairs without a locked side
      * @param locked the locked fields, of which those without a partner are left in the list
@@ -27,17 +27,21 @@ record FieldPair(FieldDeclaration declaration, LockedField now, LockedField lock
                 (pair, field) -> pair.now.name().equals(field.name()) && !pair.replacesRetired(field, all, struct);
         BiPredicate<FieldPair, LockedField> bytes =
                 (pair, field) -> pair.isNullableOptional() ? pair.now.hasEncodingOf(field) : pair.now.hasBytesOf(field);
-        if (struct.isOrderedByName()) {
-            // Positions follow from names, so a field that gets the position of another is not that field renamed.
-            return match(
-                    match(unpaired, locked, name),
-                    locked,
-                    bytes.and((pair, field) -> field.positional().isNone()));
+        if (struct.synthetic()) {
+            // The user does not choose the names in a synthetic struct, so an equal name may be a coincidence.
+            return match(match(match(unpaired, locked, name.and(bytes)), locked, bytes), locked, name);
         }
-        // The user does not choose the names in a synthetic struct, so an equal name may be a coincidence.
-        return struct.synthetic()
-                ? match(match(match(unpaired, locked, name.and(bytes)), locked, bytes), locked, name)
-                : match(match(unpaired, locked, name), locked, bytes);
+        List<FieldPair> pairs = new ArrayList<>(match(unpaired, locked, name));
+        for (int i = 0; i < pairs.size(); i++) {
+            int index = i;
+            // In a class, positions follow from names, so a field that gets the position of another is not that field.
+            BiPredicate<FieldPair, LockedField> position =
+                    (pair, field) -> field.positional().isNone()
+                            || (!struct.isOrderedByName() && FieldOrder.fits(pairs, index, field, all));
+            pairs.set(
+                    i, match(List.of(pairs.get(i)), locked, bytes.and(position)).get(0));
+        }
+        return pairs;
     }
 
     /** Returns whether the field is an optional whose empty value, and therefore its default, is null. */

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,6 +23,7 @@ final class JavaFactsCheck {
         if (site.retired()) {
             if (now.retired() && !locked.retired() && !site.scope().retired()) {
                 note(site, retirement(site));
+                checkRetiredNull(site);
             }
             // The codec skips the field, so its last live declaration is the one that matters if it is restored.
             return locked.withRetired(now.retired());
@@ -35,6 +37,17 @@ final class JavaFactsCheck {
         checkContainer(site, locked.container(), now.container());
         checkKind(site, locked.kind(), now.kind());
         return locked.updatedTo(now);
+    }
+
+    private void checkRetiredNull(FieldSite site) {
+        FieldDeclaration field = site.pair().declaration();
+        if (NewFields.isNullByDefault(field, site.pair().now())) {
+            site.owner()
+                    .declaration()
+                    .nullHazard(field)
+                    .ifPresent(hazard ->
+                            comparison.note(site.anchor(), LockProblem.LOCK_NULL_RETIRED, site.label(), hazard));
+        }
     }
 
     private static String retirement(FieldSite site) {

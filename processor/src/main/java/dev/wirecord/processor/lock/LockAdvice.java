@@ -100,7 +100,11 @@ final class LockAdvice {
                 + LockText.line(covered, /* hasFacts= */ true) + "`";
     }
 
-    /** Returns how to add the edited component as a new field. The old one stays, because stored values have only it. */
+    /**
+     * Returns how to add the edited component as a new field. The old one stays, because stored values have only it. The
+     * new one is not tagged, or old readers would take the default of the old one for the value. It is ignorable only in a
+     * response, whose handler sets both.
+     */
     private Optional<String> secondField(FieldSite changed) {
         FieldSite site = changed.component();
         StructSite owner = site.owner();
@@ -112,18 +116,7 @@ final class LockAdvice {
                         site.pair().declaration(), site.pair().now())
                 .without("tag", "name", "mapKey", "ignorable");
         component = component.withName(unusedName(component.name(), owner.declaration()));
-        boolean canBeTagged = field.positional().isNone()
-                && owner.scope().set() == null
-                && site.pair().now().findVarying(site.versions()).isEmpty();
-        return Optional.of(
-                canBeTagged
-                        ? "add `"
-                                + asTag(
-                                        component,
-                                        site.pair().declaration(),
-                                        site.versions().lowest(),
-                                        owner) + "`"
-                        : "add `" + inNewVersion(component, owner) + "`" + next.raise());
+        return Optional.of("add `" + inNewVersion(component, owner) + "`" + next.raise());
     }
 
     private static String unusedName(String old, StructDeclaration struct) {

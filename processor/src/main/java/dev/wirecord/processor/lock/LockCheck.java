@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
@@ -38,17 +39,25 @@ final class LockCheck {
      * @param added the versions that this build adds or changes
      */
     LockedMessage check(LockedMessage locked, Versions added, Diagnostics diagnostics) {
-        if (locked.differsInAnnotation(now)) {
+        boolean becameSealed = declaration.body().isSealedEvent()
+                && !(locked.fields().size() == 1
+                        && locked.fields().get(0).meaning().kind() == Kind.UNION);
+        if (becameSealed || locked.differsInAnnotation(now)) {
             // One error replaces those of the fields, whose advice would not restore the bytes.
             Diagnostics differences = new Diagnostics();
             compare(locked, added, differences);
             if (!differences.isClean()) {
-                diagnostics.report(
-                        declaration.body().anchor(),
-                        LockProblem.LOCK_ANNOTATION_CHANGED,
-                        annotation(locked),
-                        annotation(now),
-                        locked.record());
+                SourceAnchor anchor = declaration.body().anchor();
+                if (becameSealed) {
+                    diagnostics.report(anchor, LockProblem.LOCK_BECAME_SEALED, name(), locked.record());
+                } else {
+                    diagnostics.report(
+                            anchor,
+                            LockProblem.LOCK_ANNOTATION_CHANGED,
+                            annotation(locked),
+                            annotation(now),
+                            locked.record());
+                }
                 return now;
             }
         }
@@ -65,6 +74,21 @@ final class LockCheck {
         // An edit that also concerns the locked versions already has its own diagnostic.
         if (diagnostics.isClean() && (conflictsWithDraft || !diagnostics.containsAll(differences))) {
             diagnostics.report(declaration.body().anchor(), LockProblem.LOCK_DRAFT_CHANGED, lastDraft, name());
+        }
+    }
+
+    /** Prints a note for each tag of the draft that the locked versions gain. */
+    void checkDraftTags(LockedMessage draft, LockedMessage locked, Diagnostics diagnostics) {
+        if (diagnostics.isClean()) {
+            DraftTags.inLockedVersions(
+                            draft.fields(), locked.fields(), LockedField.within(now.fields(), locked.versions()))
+                    .forEach(field -> diagnostics.report(
+                            declaration.body().anchor(),
+                            LockProblem.LOCK_DRAFT_TAG,
+                            field.name(),
+                            field.tag(),
+                            locked.versions(),
+                            draft.versions()));
         }
     }
 

@@ -77,13 +77,8 @@ final class NewFieldNotes {
         } else if (NewFields.hasImplicitNonNullDefault(field, now)) {
             comparison.note(
                     field.anchor(), LockProblem.LOCK_DEFAULT_NOT_NULL, field.component(), NewFields.fix(field, now));
-        } else if (struct.hasInitializers() && now.defaultText().equals("null") && NewFields.isNullInJava(field)) {
-            comparison.note(
-                    field.anchor(),
-                    LockProblem.LOCK_INITIALIZER,
-                    field.component(),
-                    struct.className().simpleName(),
-                    NewFields.avoidNull(field, now));
+        } else if (NewFields.isNullByDefault(field, now)) {
+            checkNull(field, now);
         }
         if (comparison.locked().isResponse()
                 && !field.ignorable()
@@ -97,6 +92,22 @@ final class NewFieldNotes {
                     scope.set() == null
                             ? "Add `ignorable = true`, unless those clients must get an error"
                             : "Set it only for requests of that version or later");
+        }
+    }
+
+    private void checkNull(FieldDeclaration field, LockedField now) {
+        String advice = NewFields.avoidNull(field, now);
+        if (struct.hasInitializers()) {
+            comparison.note(
+                    field.anchor(),
+                    LockProblem.LOCK_INITIALIZER,
+                    field.component(),
+                    struct.className().simpleName(),
+                    advice);
+        } else {
+            struct.nullHazard(field)
+                    .ifPresent(hazard -> comparison.note(
+                            field.anchor(), LockProblem.LOCK_NULL_NEW, field.component(), hazard, advice));
         }
     }
 }

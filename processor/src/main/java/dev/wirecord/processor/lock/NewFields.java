@@ -53,9 +53,10 @@ final class NewFields {
                 : source.asOptional().without("nullable", "defaultValue");
     }
 
-    /** Returns whether Kafka's null is null in Java too, and not an empty optional. */
-    static boolean isNullInJava(FieldDeclaration field) {
-        return !field.type().isOptional() || field.type().conversion().isNullWhenEmpty();
+    /** Returns whether the default is null in Java, and not an empty optional. */
+    static boolean isNullByDefault(FieldDeclaration field, LockedField now) {
+        return field.type().conversion().isNullWhenEmpty()
+                || (!field.type().isOptional() && now.defaultText().equals("null"));
     }
 
     /** Returns the advice for a field that is null by default, but whose Java type does not accept null. */

@@ -110,6 +110,9 @@ public final class WireLock {
         }
         if (lastDraft != null) {
             check.checkDraft(lastDraft, diagnostics);
+            if (before != null) {
+                check.checkDraftTags(lastDraft, before, diagnostics);
+            }
         }
         if (!draft.versions().isNone()) {
             drafts.put(record, draft);
@@ -147,7 +150,7 @@ public final class WireLock {
     }
 
     /** Returns whether the file has every stable version that was added, as far as its format can record it. */
-    public boolean isUpToDate() {
+    private boolean isUpToDate() {
         return updated.keySet().equals(locked.keySet())
                 && updated.keySet().stream().allMatch(this::isUpToDate);
     }
@@ -163,8 +166,26 @@ public final class WireLock {
         return !updated.equals(locked) || !drafts.equals(stored.drafts()) || stored.hasStaleHashes();
     }
 
-    /** Reports that the file needs an update, and returns all diagnostics so far. */
-    public Diagnostics reportOutOfDate() {
+    /** Prints a note for each block that is not checked, because its record is now in a dependency. */
+    public void noteMoved(Predicate<String> isInDependency) {
+        updated.keySet().stream()
+                .filter(isInDependency)
+                .forEach(record -> diagnostics.report(anchor, LockProblem.LOCK_RECORD_MOVED, record, name()));
+    }
+
+    /** Reports a missing file, with which any edit would pass, and returns all diagnostics so far. */
+    public Diagnostics checkExists() {
+        if (!Files.exists(Path.of(file))) {
+            diagnostics.report(anchor, LockProblem.LOCK_MISSING, file);
+        }
+        return diagnostics;
+    }
+
+    /** Reports a file that needs an update, and returns all diagnostics so far. */
+    public Diagnostics checkUpToDate() {
+        if (isUpToDate()) {
+            return diagnostics;
+        }
         List<String> changed =
                 updated.keySet().stream().filter(record -> !isUpToDate(record)).toList();
         String state =

@@ -105,7 +105,7 @@ class AppliedAdviceTest extends OrderFixture {
             data     | byte id; int a    | byte id; Sku a                           | 07 00000005 00 | Optional<Order.Sku> newA
             response | byte id; int a    | byte id; long a                          | 07 00000005 | ignorable = true) long newA
             data     | byte id; List<Byte> a | byte id; Set<Byte> a                 | 07 030505 00 | Set<Byte> newA
-            data     | byte id; @(tag = 0) byte a | byte id; @(tag = 0, defaultValue = '1') byte a | 07 01000105 | tag = 1, defaultValue = "1") byte newA
+            data     | byte id; @(tag = 0) byte a | byte id; @(tag = 0, defaultValue = '1') byte a | 07 01000105 | (versions = "2+", defaultValue = "1") byte newA
             data     | byte id; @(tag = 0) byte a | byte id; byte a                 | 07 01000105 | tag = 0) byte a
             data     | byte id; String a | byte id; @(nullable = '0+', defaultValue = 'null') String a | 07 0235 00 | nullable = "2+") String a
             event    | byte id; @(nullable = 'none') String a | byte id; String a   | 07 0235 00 | nullable = "2+") String a

@@ -101,7 +101,11 @@ class StaleCodecsTest extends LockFixture {
                 """;
         JavaFileObject transfer = source("shop.Transfer", "import java.util.*;" + documented);
         assertCompiles(
-                workspace, source("shop.Order", "@KafkaEvent public record Order(Transfer transfer) {}"), transfer);
+                workspace,
+                source(
+                        "shop.Order",
+                        "@SuppressWarnings(\"wirecord\") @KafkaEvent public record Order(Transfer transfer) {}"),
+                transfer);
         Files.delete(classes.resolve("shop/OrderCodec.java"));
 
         for (JavaFileObject source : List.of(transfer, UNRELATED)) {

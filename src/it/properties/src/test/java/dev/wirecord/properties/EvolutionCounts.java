@@ -91,6 +91,11 @@ final class EvolutionCounts {
         assertOccurred(Outcome.REJECTED_BY_LOCK, Outcome.ARRIVED, Outcome.KEPT_BYTES, Outcome.REWRITTEN);
     }
 
+    void assertAdviceCoverage() {
+        assertTrue(of(Outcome.REJECTED_BY_LOCK) > edits / 2, "too little advice was applied: " + this);
+        assertOccurred(Outcome.ARRIVED, Outcome.REWRITTEN);
+    }
+
     private void assertOccurred(Outcome... outcomes) {
         for (Outcome outcome : outcomes) {
             assertTrue(of(outcome) > 0, "no edit had the outcome " + outcome + ": " + this);

@@ -55,6 +55,7 @@ class EvolutionTest {
             List.of(Edit.TIME_TO_LONG, Edit.LONG_TO_TIME),
             List.of(Edit.ABSENT_TO_DEFAULT, Edit.DEFAULT_TO_ABSENT));
 
+    private static final int ADVISED_EVENTS = 16;
     private static final int CLASS_EVENTS = 40;
 
     /** The first edits of events with classes; random ones follow. */
@@ -97,6 +98,58 @@ class EvolutionTest {
         });
         System.out.println("EvolutionTest, classes: " + counts);
         counts.assertClassCoverage();
+    }
+
+    /**
+     * Half of the events lose a field and gain another. The others gain a tag, which is reverted and replaced in one edit.
+     * The lock keeps what was deployed, as that of the target branch does.
+     */
+    @Test
+    void theAdviceForARemovalOrARevertIsSafeToDeploy() {
+        Cases.check(1, this::checkAdvice);
+        System.out.println("EvolutionTest, advice: " + counts);
+        counts.assertAdviceCoverage();
+    }
+
+    private void checkAdvice(Case each) throws IOException, ReflectiveOperationException {
+        String removed = "name9000";
+        String added = "name9001";
+        List<Releases> events = new ArrayList<>();
+        List<Declaration> deployed = new ArrayList<>();
+        while (events.size() < ADVISED_EVENTS) {
+            Releases releases = new Releases(new RandomEdits(each.random(), "p" + events.size()), List.of(), 1);
+            Declaration first = releases.first();
+            if (first.isEvent() && first.body().retired().isEmpty()) {
+                deployed.add(
+                        events.size() % 2 == 0
+                                ? AppliedAdvice.insert(first, removed, each.random())
+                                : AppliedAdvice.addTag(first, removed));
+                events.add(releases);
+            }
+        }
+        try (LockedBuild build = new LockedBuild(folder)) {
+            List<Result> released = build.compile(deployed);
+            List<Declaration> edited = new ArrayList<>();
+            for (int i = 0; i < events.size(); i++) {
+                events.get(i).accept("the deployed release", deployed.get(i), released.get(i));
+                edited.add(AppliedAdvice.insert(events.get(i).first(), added, each.random()));
+            }
+            List<Result> rejected = build.compile(edited);
+            for (int i = 0; i < events.size(); i++) {
+                each.input("the sources", events.get(i) + new DeclarationSource(edited.get(i)).toString());
+                // In the position of the removed field, the new one is a rename, and has that note.
+                assertEquals(rejected.get(i).errors().isEmpty(), rejected.get(i).hasNote("LockRenamed"));
+                counts.add(outcome(rejected.get(i)));
+                edited.set(i, AppliedAdvice.apply(edited.get(i), rejected.get(i).errors()));
+            }
+            List<Result> advised = build.compile(edited);
+            for (int i = 0; i < events.size(); i++) {
+                each.input("the sources", events.get(i) + new DeclarationSource(edited.get(i)).toString());
+                assertEquals(List.of(), advised.get(i).errors());
+                Result result = rejected.get(i).errors().isEmpty() ? rejected.get(i) : advised.get(i);
+                checkEdit(events.get(i), new Step(List.of(Edit.ADD_FIELD), edited.get(i)), result, each);
+            }
+        }
     }
 
     /** Two branches of the first release, and the source that results from merging them. */

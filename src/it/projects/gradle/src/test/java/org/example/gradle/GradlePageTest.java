@@ -1,6 +1,7 @@
 package org.example.gradle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.Page;
@@ -10,9 +11,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.gradle.api.internal.TaskInternal;
 import org.jetbrains.kotlin.cli.common.ExitCode;
 import org.jetbrains.kotlin.cli.jvm.K2JVMCompiler;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,21 @@ class GradlePageTest {
 
         assertEquals(output + "\n", project.run("main", "shop.Lookup"));
         assertTrue(Files.readString(folder.resolve("wire.lock")).contains("StockRequest: request 1100, versions 0"));
+    }
+
+    @Test
+    void deletingOrRestoringTheLockRunsTheCompilerAgain() throws IOException {
+        TaskInternal task = project(buildFiles().get(0)).task("compileJava");
+        Path lock = Files.writeString(folder.resolve("wire.lock"), "format 3\n");
+        FileTime written = Files.getLastModifiedTime(lock);
+        task.getActions().get(task.getActions().size() - 1).execute(task);
+        assertTrue(task.getOutputs().getUpToDateSpec().isSatisfiedBy(task));
+
+        Files.setLastModifiedTime(lock, FileTime.fromMillis(written.toMillis() + 5000));
+        assertFalse(task.getOutputs().getUpToDateSpec().isSatisfiedBy(task));
+
+        Files.delete(lock);
+        assertFalse(task.getOutputs().getUpToDateSpec().isSatisfiedBy(task));
     }
 
     @Test

@@ -1,0 +1,19 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+import java.util.List;
+
+class Input {
+
+    @KafkaEvent
+    record Order(int id) {
+        Order {
+            id = Math.abs(id);
+        }
+
+        @KafkaRetired
+        record Retired(@KafkaField(tag = 0) List<String> labels) {}
+                                                      // ^ note [LockBytesChange] Retired.labels is retired, so it is dropped from the values that have it. A stored value may fail to decode or change its bytes when it is rewritten, which breaks keys and foreign-key joins.
+                                                      // ^ note [LockNullRetired] Retired.labels is retired, so released programs read it as null, and Order has its own canonical constructor. If they reject null, they stop at every new value: move it back until all of them accept null.
+    }
+}

@@ -1,0 +1,115 @@
+package dev.wirecord.guide;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.support.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the guide's CI script in a Git repository. A function that calls javac replaces Maven, which is too slow to start. */
+@Tag("slow")
+class LockWorkflowTest {
+
+    private static final String MAVEN = """
+            mvn() {
+                mode=update
+                for argument; do case $argument in -Dlock.mode=*) mode=${argument#*=} ;; esac; done
+                "$JAVAC" -J-XX:TieredStopAtLevel=1 -proc:only -processorpath "$CLASSPATH" -d "$(mktemp -d "$OUTPUT/XXXXXX")" \\
+                    -Awirecord.lock=wire.lock -Awirecord.lock.mode="$mode" Order.java
+            }
+            """;
+
+    private static final String CI = Page.read("guide/03-change-an-api.md")
+            .section("Use the lock in a team")
+            .blocks("sh")
+            .get(0);
+
+    private record Result(int status, String output) {}
+
+    @TempDir
+    private Path project;
+
+    @TempDir
+    private Path output;
+
+    /** Deploys a tagged field, and then reverts its commit on a branch. */
+    @BeforeEach
+    void revertADeployedField() throws Exception {
+        write("String id", "");
+        assertPasses("git init -q . && mvn compile && git add . && git commit -qm first");
+        write("String id, @KafkaField(tag = 0) String coupon", "");
+        assertPasses("mvn compile && git commit -qam coupon && git update-ref refs/remotes/origin/main HEAD");
+        assertPasses("git revert --no-edit HEAD");
+    }
+
+    @Test
+    void aRevertFailsUntilItsFieldIsRetired() throws Exception {
+        Result reverted = run(CI);
+
+        String retired = "@KafkaRetired record Retired(@KafkaField(tag = 0) String coupon) {}";
+        assertNotEquals(0, reverted.status);
+        assertTrue(reverted.output.contains("[LockFieldGone]") && reverted.output.contains(retired), reverted.output);
+
+        assertPasses("git checkout -q HEAD -- wire.lock");
+        write("String id", retired);
+        assertPasses("mvn compile && git commit -qam retire");
+        assertPasses(CI);
+        assertEquals("", run("git status --porcelain").output);
+    }
+
+    @Test
+    void aTrailerOverridesTheComparison() throws Exception {
+        assertPasses("git commit -q --allow-empty -m 'Free tag 0' -m 'Wire-Lock-Override: never deployed'");
+
+        assertPasses(CI);
+    }
+
+    private void write(String components, String members) throws IOException {
+        Files.writeString(
+                project.resolve("Order.java"),
+                "import dev.wirecord.annotation.*; @KafkaEvent record Order(" + components + ") { " + members + " }");
+    }
+
+    private void assertPasses(String script) throws Exception {
+        Result result = run(script);
+        assertEquals(0, result.status, result.output);
+    }
+
+    private Result run(String script) throws Exception {
+        Path log = output.resolve("log.txt");
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", MAVEN + script)
+                .directory(project.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        // A hook that runs the tests would otherwise point Git to its own repository.
+        shell.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+        shell.environment()
+                .putAll(Map.of(
+                        "JAVAC",
+                                Path.of(System.getProperty("java.home"), "bin", "javac")
+                                        .toString(),
+                        "CLASSPATH", System.getProperty("java.class.path"),
+                        "OUTPUT", output.toString(),
+                        "GIT_CONFIG_GLOBAL", "/dev/null",
+                        "GIT_AUTHOR_NAME", "Test",
+                        "GIT_AUTHOR_EMAIL", "test@example.com",
+                        "GIT_COMMITTER_NAME", "Test",
+                        "GIT_COMMITTER_EMAIL", "test@example.com"));
+        Process process = shell.start();
+        try {
+            assertTrue(process.waitFor(2, TimeUnit.MINUTES), script + " timed out");
+        } finally {
+            process.destroyForcibly();
+        }
+        return new Result(process.exitValue(), Files.readString(log));
+    }
+}
