@@ -162,7 +162,11 @@ final class RecordComparison {
     }
 
     private static StructSchema selectCase(StructSchema struct, Object record) {
-        return struct.field(record.getClass().getSimpleName())
+        String name = record.getClass().getSimpleName();
+        return struct.field(name)
+                .or(() -> struct.fields().stream()
+                        .filter(field -> field.name().equalsIgnoreCase(name))
+                        .findFirst())
                 .filter(FieldHints::isCase)
                 .map(FieldSchema::struct)
                 .orElse(struct);
