@@ -1,0 +1,57 @@
+package dev.wirecord.jmh;
+
+import dev.wirecord.jmh.value.EventFormats;
+import dev.wirecord.jmh.value.Events;
+import dev.wirecord.jmh.value.Format;
+import dev.wirecord.jmh.value.OrderBeanCodec;
+import dev.wirecord.jmh.value.OrderPlacedCodec;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.infra.BenchmarkParams;
+
+/** Measures the business event as mutable classes against the same event as records. */
+@State(Scope.Thread)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+public class ClassEvents {
+
+    private Format<?> format;
+
+    @Setup(Level.Trial)
+    public void setUp(BenchmarkParams params) {
+        Events events = new Events();
+        format = params.getBenchmark().endsWith("Baseline")
+                ? EventFormats.serde()
+                : EventFormats.serde(
+                        () -> OrderBeanCodec.INSTANCE.decodeWithVersion(
+                                OrderPlacedCodec.INSTANCE.encodeWithVersion(events.orderPlaced(), 2)),
+                        OrderBeanCodec.INSTANCE);
+    }
+
+    @Benchmark
+    public byte[] serializeOurs() {
+        return format.serialize();
+    }
+
+    @Benchmark
+    public byte[] serializeBaseline() {
+        return format.serialize();
+    }
+
+    @Benchmark
+    public Object deserializeOurs() {
+        return format.deserializeFetched();
+    }
+
+    @Benchmark
+    public Object deserializeBaseline() {
+        return format.deserializeFetched();
+    }
+}
