@@ -49,6 +49,21 @@ class ReadmeTest {
     }
 
     @Test
+    void readmeShowsExcerptsOfTheTestedBuildFiles() {
+        assertExcerpt("xml", Page.read("guide/01-first-message.md"));
+        assertExcerpt("kotlin", Page.read("reference/gradle.md"));
+    }
+
+    private static void assertExcerpt(String language, Page source) {
+        String whole = withoutWhitespace(source.blocks(language).get(0));
+        int position = 0;
+        for (String line : README.blocks(language).get(0).lines().toList()) {
+            position = whole.indexOf(withoutWhitespace(line), position);
+            assertTrue(position >= 0, line);
+        }
+    }
+
+    @Test
     void nestedChangeIsFromATest() {
         String change = region(Path.of(CHANGE));
         assertEquals(List.of(change), GENERATED_CODE.blocks("java"));
