@@ -1,0 +1,30 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    # The image has Maven, Chrome and chromedriver.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          # .ci/run clones this checkout.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          # The last one becomes the default; some processor tests need the other.
+          java-version: |
+            25
+            17
+          cache: maven
+      - run: OTHER_JDK="$JAVA_HOME_25_X64" .ci/run
