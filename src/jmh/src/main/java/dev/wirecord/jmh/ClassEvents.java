@@ -3,8 +3,8 @@ package dev.wirecord.jmh;
 import dev.wirecord.jmh.value.EventFormats;
 import dev.wirecord.jmh.value.Events;
 import dev.wirecord.jmh.value.Format;
+import dev.wirecord.jmh.value.OrderBean;
 import dev.wirecord.jmh.value.OrderBeanCodec;
-import dev.wirecord.jmh.value.OrderPlacedCodec;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -29,10 +29,7 @@ public class ClassEvents {
         Events events = new Events();
         format = params.getBenchmark().endsWith("Baseline")
                 ? EventFormats.serde()
-                : EventFormats.serde(
-                        () -> OrderBeanCodec.INSTANCE.decodeWithVersion(
-                                OrderPlacedCodec.INSTANCE.encodeWithVersion(events.orderPlaced(), 2)),
-                        OrderBeanCodec.INSTANCE);
+                : EventFormats.serde(() -> OrderBean.of(events.orderPlaced()), OrderBeanCodec.INSTANCE);
     }
 
     @Benchmark

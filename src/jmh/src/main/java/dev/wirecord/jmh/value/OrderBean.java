@@ -8,12 +8,13 @@ import dev.wirecord.jmh.value.OrderPlaced.Tax;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** {@link OrderPlaced} as mutable classes, with the same bytes. */
+/** {@link OrderPlaced} as mutable classes. */
 @KafkaEvent(versions = "1-2")
 @SuppressWarnings("wirecord") // A benchmark stores nothing, so it needs no lock.
 public class OrderBean {
@@ -35,6 +36,37 @@ public class OrderBean {
 
     @KafkaField(tag = 0)
     public @Nullable String coupon;
+
+    public static OrderBean of(OrderPlaced order) {
+        OrderBean bean = new OrderBean();
+        bean.eventId = order.eventId();
+        bean.orderId = order.orderId();
+        bean.occurredAt = order.occurredAt();
+        bean.status = order.status();
+        bean.currency = order.currency();
+        bean.total = order.total();
+        bean.customerId = order.customerId();
+        bean.points = order.points();
+        bean.attributes = order.attributes();
+        bean.note = order.note();
+        bean.risk = order.risk();
+        bean.coupon = order.coupon();
+        bean.shipTo = new Address();
+        bean.shipTo.street = order.shipTo().street();
+        bean.shipTo.city = order.shipTo().city();
+        bean.shipTo.zip = order.shipTo().zip();
+        bean.items = new ArrayList<>();
+        for (OrderPlaced.Item item : order.items()) {
+            Item copy = new Item();
+            copy.sku = item.sku();
+            copy.title = item.title();
+            copy.quantity = item.quantity();
+            copy.price = item.price();
+            copy.tax = item.tax();
+            bean.items.add(copy);
+        }
+        return bean;
+    }
 
     // Only a benchmark's setup compares these.
     @Override
