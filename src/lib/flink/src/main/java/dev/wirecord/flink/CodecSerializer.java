@@ -9,6 +9,7 @@ import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.io.Serializable;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
@@ -31,10 +32,14 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
     private final transient Versions written;
     private final transient ToIntFunction<T> versionChoice;
 
+    // Set only for the keys of a heap backend.
+    private final transient @Nullable LearnedCodes learned;
+
     // Created on first use, because that runs the record's constructors.
     private transient volatile @Nullable KeySamples samples;
 
-    private CodecSerializer(MessageCodec<T> codec, String versions) {
+    private CodecSerializer(MessageCodec<T> codec, String versions, @Nullable LearnedCodes learned) {
+        this.learned = learned;
         this.codec = codec;
         this.versions = versions;
         Versions range = Versions.parse(versions);
@@ -56,7 +61,7 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
                 .orElse(codec.versions())
                 .lowest();
         boolean isOnlyDraft = lowest == codec.versions().highest() && hasDraft(codec);
-        return new CodecSerializer<>(codec, isOnlyDraft ? lowest + "-" + lowest : lowest + "+");
+        return new CodecSerializer<>(codec, isOnlyDraft ? lowest + "-" + lowest : lowest + "+", null);
     }
 
     static <T> CodecSerializer<T> of(Class<T> recordType, String versions) {
@@ -66,7 +71,8 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
     static <T> CodecSerializer<T> of(MessageCodec<T> codec, String versions) {
         return new CodecSerializer<>(
                 codec,
-                Objects.requireNonNull(versions, "versions must not be null").trim());
+                Objects.requireNonNull(versions, "versions must not be null").trim(),
+                null);
     }
 
     /** Finds a codec with the record's class loader, because Flink's own does not see the job's jar. */
@@ -83,6 +89,11 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
         } catch (UnsupportedVersionException e) {
             return true;
         }
+    }
+
+    /** Returns an equal serializer that fails the restore of a key whose hash code has changed with one of these codes. */
+    CodecSerializer<T> checkingKeys(LearnedCodes codes) {
+        return new CodecSerializer<>(codec, versions, codes);
     }
 
     MessageCodec<T> codec() {
@@ -128,6 +139,13 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
         // A new array each time, because components of the value can be views of it.
         byte[] bytes = new byte[length];
         in.readFully(bytes);
+        if (learned != null) {
+            Optional<String> conflict = learned.conflictWith(bytes);
+            // The backend keeps this serializer, and the keys that it gets after the restore may have any code.
+            if (conflict.isPresent() && KeyHash.isRestoringHeap()) {
+                throw new IOException(conflict.get());
+            }
+        }
         return codec.decodeWithVersion(bytes);
     }
 

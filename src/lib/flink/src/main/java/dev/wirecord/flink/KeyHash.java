@@ -22,8 +22,13 @@ final class KeyHash {
     static final String CHANGED = "it is a keyBy key whose hash codes have changed, so its state would not be found."
             + " Declare a hashCode() that returns the old values. A record's implicit one starts at 0, and computes"
             + " 31 * result + hash for each component; Objects.hash starts at 1, and so differs. The hash code of an"
-            + " enum or array differs in each JVM: use OpenEnum or List, and convert the state with the State"
-            + " Processor API";
+            + " enum or array differs in each JVM: use an OpenEnum of an enum without codes, which is stored by"
+            + " name, or a List, and convert the state with the State Processor API";
+
+    /** The remedies for a key that has learned a code. */
+    static final String LEARNED_REMEDY = "Declare a hashCode() that returns the old values, in which the hash of an"
+            + " unknown enum code is the code, or convert the state with the State Processor API. An OpenEnum of an enum"
+            + " without codes is stored by name, and keeps its hash codes when it gains a constant";
 
     private KeyHash() {}
 
@@ -51,6 +56,14 @@ final class KeyHash {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(
                         frame -> frame.getMethodName().equals("setPreviousSerializerSnapshotForRestoredState")));
+    }
+
+    /** Returns whether the heap backend is restoring state, for which it reads every key. The others copy bytes. */
+    static boolean isRestoringHeap() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .anyMatch(name -> name.startsWith("org.apache.flink.runtime.state.heap.")
+                                && name.endsWith("RestoreOperation")));
     }
 
     private static void add(Map<String, String> inputs, String path, Type type, Set<Type> enclosing) {

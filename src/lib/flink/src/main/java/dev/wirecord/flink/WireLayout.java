@@ -9,7 +9,9 @@ import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +26,7 @@ import java.util.TreeMap;
 final class WireLayout {
 
     private static final String CODE = " code ";
+    private static final String UNKNOWN = CODE + "(unknown)";
     private static final String PLACEHOLDER = " fallback constant";
 
     private final MessageSchema schema;
@@ -31,6 +34,9 @@ final class WireLayout {
 
     // The paths of the enums and sealed interfaces that cannot write back an unknown code.
     private final Set<String> closed = new HashSet<>();
+
+    // The enums and sealed interfaces by path.
+    private final Map<String, FieldSchema> coded = new HashMap<>();
 
     WireLayout(MessageSchema schema, Versions versions) {
         this.schema = schema;
@@ -63,6 +69,19 @@ final class WireLayout {
         return Optional.empty();
     }
 
+    /** Returns the codes of each field that this layout has, and that data of the stored one may have as unknown values. */
+    IdentityHashMap<FieldSchema, Set<Integer>> learnedSince(SortedMap<String, String> stored) {
+        IdentityHashMap<FieldSchema, Set<Integer>> learned = new IdentityHashMap<>();
+        coded.forEach((path, field) -> {
+            for (int code : LogicalType.of(field).codes().keySet()) {
+                if (stored.containsKey(path + UNKNOWN) && !stored.containsKey(path + CODE + code)) {
+                    learned.computeIfAbsent(field, unused -> new HashSet<>()).add(code);
+                }
+            }
+        });
+        return learned;
+    }
+
     private boolean hasCode(String placeholderPath, String code) {
         return entries.containsKey(placeholderPath.replace(PLACEHOLDER, CODE) + code);
     }
@@ -88,10 +107,11 @@ final class WireLayout {
     private void addContent(String path, FieldSchema field, int version) {
         LogicalType type = LogicalType.of(field);
         if (type.kind() == LogicalType.Kind.ENUM || type.kind() == LogicalType.Kind.UNION) {
+            coded.put(path, field);
             type.codes().keySet().forEach(code -> entries.put(path + CODE + code, ""));
             type.names().forEach(name -> entries.put(path + CODE + name, ""));
             if (type.unknown() == LogicalType.Unknown.PRESERVED) {
-                entries.put(path + CODE + "(unknown)", "");
+                entries.put(path + UNKNOWN, "");
             } else {
                 closed.add(path);
             }

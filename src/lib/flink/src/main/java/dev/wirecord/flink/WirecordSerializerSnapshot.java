@@ -41,11 +41,18 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
     // The codec of the running generation; null if the job has none for the stored record.
     private @Nullable MessageCodec<?> codec;
 
+    // Null in a snapshot that was read from a checkpoint.
+    private @Nullable CodecSerializer<T> serializer;
+
+    // Set if this snapshot describes stored keys that must be checked while they are read.
+    private @Nullable LearnedCodes learned;
+
     /** Creates an empty snapshot; Flink calls this, and then {@link #readSnapshot}. */
     public WirecordSerializerSnapshot() {}
 
     WirecordSerializerSnapshot(CodecSerializer<T> serializer) {
         MessageCodec<T> current = serializer.codec();
+        this.serializer = serializer;
         this.codec = current;
         this.className = current.recordType().getName();
         this.messageName = current.name();
@@ -131,7 +138,8 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
         conflictWith(current).ifPresent(reason -> {
             throw new IllegalStateException(describe(reason));
         });
-        return (TypeSerializer<T>) CodecSerializer.of(current, versions.toString());
+        CodecSerializer<T> restored = (CodecSerializer<T>) CodecSerializer.of(current, versions.toString());
+        return learned == null ? restored : restored.checkingKeys(learned);
     }
 
     @Override
@@ -151,14 +159,34 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
         if (conflict.isPresent()) {
             return incompatible(old.describe(conflict.get()));
         }
-        if (KeyHash.isRestoringKeys() && (KeyHash.differ(old.hashInputs, hashInputs) || old.samples.differIn(codec))) {
+        boolean isKey = KeyHash.isRestoringKeys();
+        if (isKey && (KeyHash.differ(old.hashInputs, hashInputs) || old.samples.differIn(codec))) {
             return incompatible(old.describe(KeyHash.CHANGED));
         }
         // Otherwise equal values would get other bytes, or the next snapshot would not list all versions in the state.
         boolean keepsBytes = versions.lowest() == old.versions.lowest() && versions.contains(old.versions);
-        return keepsBytes
-                ? TypeSerializerSchemaCompatibility.compatibleAsIs()
-                : TypeSerializerSchemaCompatibility.compatibleAfterMigration();
+        if (!keepsBytes) {
+            return TypeSerializerSchemaCompatibility.compatibleAfterMigration();
+        }
+        return isKey ? resolveLearnedCodes(old, codec) : TypeSerializerSchemaCompatibility.compatibleAsIs();
+    }
+
+    /** Leaves the decision to the stored keys, because a new code matters only if one of them has it. */
+    private TypeSerializerSchemaCompatibility<T> resolveLearnedCodes(
+            WirecordSerializerSnapshot<T> old, MessageCodec<?> current) {
+        LearnedCodes codes =
+                new LearnedCodes(current, new WireLayout(current.schema(), old.versions).learnedSince(old.layout));
+        if (codes.isEmpty()) {
+            return TypeSerializerSchemaCompatibility.compatibleAsIs();
+        }
+        if (serializer == null || !KeyHash.isRestoringHeap()) {
+            LOG.warn("{}", codes.warning());
+            return TypeSerializerSchemaCompatibility.compatibleAsIs();
+        }
+        // Flink reads the keys of a savepoint with the old snapshot's serializer, and those of a checkpoint with the
+        // new one.
+        old.learned = codes;
+        return TypeSerializerSchemaCompatibility.compatibleWithReconfiguredSerializer(serializer.checkingKeys(codes));
     }
 
     /** Returns why a codec cannot read the state that this snapshot describes. */

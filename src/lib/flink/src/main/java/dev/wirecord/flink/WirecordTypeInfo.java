@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * constructors reject all samples, or the savepoint is from an earlier release, only a change in the components of an
  * implicit method is detected. A {@code final} method counts as implicit.
  *
+ * <p>An {@code OpenEnum} of an enum without codes is safe in a key. With codes, and in a sealed interface, an unknown value
+ * gets another hash code once the job knows it. The heap backend fails the restore if the state has such a key. Other
+ * backends do not read their keys, so they log a warning that names the code.
+ *
  * <p>A class as a key needs {@code equals} and {@code hashCode}, and has the same guard. The ones that Lombok generates
  * change with each new field, unless it is excluded from them.
  *
