@@ -2,6 +2,7 @@ package dev.wirecord.explain;
 
 import dev.wirecord.logical.About;
 import dev.wirecord.logical.MessageAbout;
+import dev.wirecord.logical.MessageMarker;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
@@ -41,6 +42,7 @@ public final class SchemaPrinter {
     private final NavigableMap<Integer, Optional<FieldSchema>> owners = new TreeMap<>();
     private final CommonStructs common;
     private final boolean isForDisplay;
+    private String nextAboutPrefix = "";
 
     private SchemaPrinter(MessageSchema message, boolean isForDisplay) {
         this.isForDisplay = isForDisplay;
@@ -49,7 +51,15 @@ public final class SchemaPrinter {
 
     /** The schema as JSON, without a line feed behind it. */
     public static String print(MessageSchema message) {
+        String text = print(message, "");
+        return MessageMarker.isNeeded(message.about(), text)
+                ? print(message, MessageMarker.format(message.about()) + " ")
+                : text;
+    }
+
+    private static String print(MessageSchema message, String firstAboutPrefix) {
         SchemaPrinter printer = new SchemaPrinter(message, /* isForDisplay= */ false);
+        printer.nextAboutPrefix = firstAboutPrefix;
         printer.message(message);
         return printer.out.toString();
     }
@@ -153,7 +163,8 @@ public final class SchemaPrinter {
 
     private void field(FieldSchema field, String indent) {
         out.append(String.join(", ", attributes(field)));
-        String about = isForDisplay ? About.describe(field) : field.about();
+        String about = isForDisplay ? About.describe(field) : nextAboutPrefix.concat(field.about());
+        nextAboutPrefix = "";
         if (!about.isEmpty()) {
             out.append(",\n").append(indent).append("  ").append(text("about", escaped(about)));
         }

@@ -1,5 +1,6 @@
 package dev.wirecord.schemafile;
 
+import dev.wirecord.logical.MessageMarker;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,26 +13,55 @@ public final class MessageComments {
     private final String schema;
     private final List<String> lines = new ArrayList<>();
     private int depth;
+    private boolean followsAbout;
+
+    // The range of the first MessageMarker; empty if there is none.
+    private int markerStart;
+    private int markerEnd;
 
     private MessageComments(String schema) {
         this.schema = schema;
     }
 
-    /** The comments as paragraphs, separated by empty lines. */
+    /** Returns the message's {@code about}: the comments as paragraphs, followed by the markers of the message. */
     public static String of(String schema) {
+        MessageComments comments = scan(schema);
+        String text = String.join("\n", comments.lines).strip();
+        return comments.markerEnd == 0
+                ? MessageMarker.about(text)
+                : MessageMarker.about(text, schema.substring(comments.markerStart, comments.markerEnd));
+    }
+
+    /** Removes the {@link MessageMarker} from its field. Everything after it keeps its line and column, for errors. */
+    public static String withoutMarker(String schema) {
+        MessageComments comments = scan(schema);
+        if (comments.markerEnd == 0) {
+            return schema;
+        }
+        int end = comments.markerEnd + (schema.startsWith(" ", comments.markerEnd) ? 1 : 0);
+        int quote = comments.markerStart - 1;
+        return schema.substring(0, quote) + " ".repeat(end - comments.markerStart) + '"' + schema.substring(end);
+    }
+
+    private static MessageComments scan(String schema) {
         MessageComments comments = new MessageComments(schema);
         int at = 0;
         while (at < schema.length()) {
             at = comments.next(at);
         }
-        return String.join("\n", comments.lines).strip();
+        return comments;
     }
 
     /** Reads a text, a comment or a character, and returns where it ends. */
     private int next(int at) {
         char c = schema.charAt(at);
         if (c == '"') {
-            return endOfText(at);
+            int end = endOfText(at);
+            if (followsAbout && markerEnd == 0 && schema.startsWith(MessageMarker.START, at + 1)) {
+                findMarker(at + 1, Math.min(end, schema.length()));
+            }
+            followsAbout = schema.startsWith("\"about\"", at);
+            return end;
         }
         if (schema.startsWith("//", at)) {
             int end = endOfLine(at);
@@ -46,6 +76,14 @@ public final class MessageComments {
         }
         depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
         return at + 1;
+    }
+
+    private void findMarker(int start, int endOfText) {
+        int length = schema.substring(start, endOfText).indexOf(']') + 1;
+        if (length > 0) {
+            markerStart = start;
+            markerEnd = start + length;
+        }
     }
 
     private int endOfText(int start) {

@@ -52,7 +52,10 @@ public final class SchemaReader {
     public Optional<MessageDeclaration> read(SchemaFile file, String record) {
         SchemaPlace place = new SchemaPlace(anchor, file.name(), "");
         try {
-            return read(file, record, new SchemaObject(JsonValue.read(file.text()), place, diagnostics));
+            return read(
+                    file,
+                    record,
+                    new SchemaObject(JsonValue.read(MessageComments.withoutMarker(file.text())), place, diagnostics));
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
             diagnostics.report(place.line(line), Problem.SCHEMA_UNREADABLE, e.getOriginalMessage());

@@ -43,7 +43,10 @@ public final class SchemaText {
 
     /** Parses a schema; this reverses {@code SchemaPrinter.print}. */
     public static MessageSchema parse(String text) {
-        return message(SchemaNode.parse(text), MessageComments.of(text), /* asCatalog= */ false);
+        return message(
+                SchemaNode.parse(MessageComments.withoutMarker(text)),
+                MessageComments.of(text),
+                /* asCatalog= */ false);
     }
 
     /**
