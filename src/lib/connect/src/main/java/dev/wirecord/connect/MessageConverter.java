@@ -25,6 +25,7 @@ final class MessageConverter {
     private final Versions writeVersions;
     private final Mapping mapping;
     private final SourceValues source;
+    private final SourceValues copySource;
     private final BodyDecoder decoder;
     private final BodyEncoder encoder;
 
@@ -33,7 +34,8 @@ final class MessageConverter {
         writeVersions = config.versions(message);
         mapping = new SinkMappings(message, config).body();
         MessageForms forms = new MessageForms(message);
-        source = new SourceValues(forms, config);
+        source = new SourceValues(forms, config, /* isCopy= */ false);
+        copySource = new SourceValues(forms, config, /* isCopy= */ true);
         decoder = new BodyDecoder(forms, JsonStyle.WIRE);
         encoder = new BodyEncoder(forms, MissingFields.VERSIONED);
     }
@@ -64,6 +66,15 @@ final class MessageConverter {
 
     /** Goes through the JSON encoder, which validates, sorts sets and maps, and chooses the version as the serde does. */
     byte[] serialize(@Nullable Schema schema, Object value) {
-        return encoder.encodeStored(JsonSource.of(source.toJson(schema, value)), writeVersions);
+        SourceValues values =
+                isSinkSchema(value instanceof Struct struct ? struct.schema() : schema) ? copySource : source;
+        return encoder.encodeStored(JsonSource.of(values.toJson(schema, value)), writeVersions);
+    }
+
+    /** Compares no fields, because the sink may have other configs or another release of the schema file. */
+    private boolean isSinkSchema(@Nullable Schema schema) {
+        return schema != null
+                && schema.version() != null
+                && mapping.schema().name().equals(schema.name());
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.wirecord.json.internal.EnumNames;
 import dev.wirecord.json.internal.StructOutline;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
@@ -32,12 +33,19 @@ final class SourceScalars {
 
     private final boolean truncatesToMillis;
 
-    SourceScalars(ConverterConfig config) {
+    /** Whether the values come from a sink of this converter, so that enum names are exactly as they were stored. */
+    private final boolean isCopy;
+
+    SourceScalars(ConverterConfig config, boolean isCopy) {
+        this.isCopy = isCopy;
         this.truncatesToMillis = config.truncatesToMillis();
     }
 
     JsonNode toJson(StructOutline.Field field, @Nullable Schema schema, Object value) {
         Kind kind = field.kind();
+        if (isCopy && kind == Kind.ENUM && field.type().codes().isEmpty() && value instanceof String name) {
+            return TextNode.valueOf(EnumNames.escape(field.type().names(), name));
+        }
         if (kind.category() != Category.TIME) {
             return toJson(field.schema(), field.type(), schema, value);
         }

@@ -29,11 +29,11 @@ final class SourceValues {
     private final SourceScalars scalars;
     private final @Nullable String discriminator;
 
-    SourceValues(MessageForms forms, ConverterConfig config) {
+    SourceValues(MessageForms forms, ConverterConfig config, boolean isCopy) {
         this.messageName = forms.schema().name();
         this.body = forms.outline();
         this.sealedEvent = JacksonCases.sealedEvent(forms);
-        this.scalars = new SourceScalars(config);
+        this.scalars = new SourceScalars(config, isCopy);
         this.discriminator = config.discriminator();
     }
 

@@ -124,6 +124,9 @@ public final class WirecordJson<T> {
      *   <li>a name that matches several constants of an enum with codes, ignoring case, and none exactly.
      * </ul>
      *
+     * <p>A name that differs from exactly one constant only in letter case or spaces means that constant. For an enum
+     * without codes, {@code unknown(paid)} means the name {@code paid} as it is, and {@link #toJson} writes such names so.
+     *
      * <p>For an enum with codes, an unknown name is always an error. An unknown code reads as the {@code KafkaUnknown}
      * constant, which {@link #toJson} rejects, and an {@code OpenEnum} keeps it.
      *

@@ -71,10 +71,7 @@ final class EnumForm extends IntegerForm {
         if (exact != null) {
             return exact;
         }
-        List<String> similar = enumeration.names().values().stream()
-                .filter(name::equalsIgnoreCase)
-                .distinct()
-                .toList();
+        List<String> similar = EnumNames.similar(enumeration.names().values(), name);
         if (similar.size() > 1) {
             throw Mismatch.invalid(JsonWords.quote(name) + " is ambiguous: it matches " + String.join(" and ", similar)
                     + ", which differ only in case");

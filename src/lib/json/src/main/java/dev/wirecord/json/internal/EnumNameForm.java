@@ -1,9 +1,9 @@
 package dev.wirecord.json.internal;
 
 import dev.wirecord.logical.LogicalType;
-import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.FieldSchema;
+import java.util.List;
 import java.util.Set;
 
 /** An enum that is encoded by the names of its constants. */
@@ -13,7 +13,6 @@ final class EnumNameForm extends CheckedStringForm {
     private final Set<String> lookup;
     private final boolean isClosed;
     private final boolean hasFallback;
-    private final boolean isOpen;
 
     EnumNameForm(StringForm string, FieldSchema field) {
         super(string);
@@ -22,7 +21,6 @@ final class EnumNameForm extends CheckedStringForm {
         this.lookup = Set.copyOf(names);
         this.isClosed = ValidValues.isClosedEnum(field);
         this.hasFallback = ValidValues.hasFallback(field);
-        this.isOpen = enumType.unknown() == Unknown.PRESERVED;
     }
 
     @Override
@@ -30,17 +28,29 @@ final class EnumNameForm extends CheckedStringForm {
         if (lookup.contains(text)) {
             return string.encodeText(text, json);
         }
+        List<String> similar = EnumNames.similar(names, text);
+        if (similar.size() == 1) {
+            return string.encodeText(similar.get(0), json);
+        }
         json.hasAmbiguousValues |= hasFallback;
-        String unknown = isOpen ? OpenEnumText.unknownValue(text) : null;
+        String unknown = OpenEnumText.unknownValue(text);
         return !(json.isStored && isClosed) && string.encodeText(unknown == null ? text : unknown, json);
     }
 
     @Override
     void decode(Decoding bytes) {
+        int offset = bytes.in.offset();
+        String name = string.get(bytes.in);
         if (bytes.isCanonical && hasFallback) {
-            String name = string.get(bytes.in);
             bytes.appendQuoted(lookup.contains(name) ? name : "");
+        } else if (EnumNames.needsEscape(lookup, name)) {
+            bytes.in.moveTo(offset);
+            int start = bytes.out.length;
+            string.decode(bytes);
+            String quoted = bytes.out.cut(start);
+            bytes.appendQuoted(OpenEnumText.of(quoted.substring(1, quoted.length() - 1)));
         } else {
+            bytes.in.moveTo(offset);
             string.decode(bytes);
         }
     }
