@@ -34,6 +34,7 @@ final class ConverterConfig {
     private static final String KEEP_UNKNOWN_TAGS = "keep.unknown.tags";
     private static final String SEALED_DISCRIMINATOR = "sealed.discriminator";
     private static final String MAP_FORMAT = "map.format";
+    private static final String VERSION_COUNTS_TAGS = "schema.version.counts.tags";
 
     private final String prefix;
     private final Map<String, Object> values;
@@ -67,6 +68,13 @@ final class ConverterConfig {
                         "The version range that a source writes, such as 1+ or 1-2. Each value gets the lowest version"
                                 + " that loses nothing. The default is 1+ for a @KafkaEvent, and otherwise all versions."
                                 + " An open range excludes a draft version.")
+                .define(
+                        VERSION_COUNTS_TAGS,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.HIGH,
+                        "Whether a new tagged field or sealed case raises the version of a sink's Connect schema. Without"
+                                + " it, a sink that projects records onto its last schema drops such a field.")
                 .define(
                         DECIMAL_SCALE,
                         ConfigDef.Type.INT,
@@ -107,7 +115,7 @@ final class ConverterConfig {
                         ConverterConfig::validatePattern,
                         Importance.LOW,
                         "A regular expression for the topics on which a source writes its connector's own records, such"
-                                + " as heartbeats. They are written as plain JSON. It cannot be set for one topic.")
+                                + " as heartbeats and schema changes. They are written as plain JSON. It cannot be set for one topic.")
                 .define(
                         KEEP_UNKNOWN_TAGS,
                         ConfigDef.Type.BOOLEAN,
@@ -173,6 +181,10 @@ final class ConverterConfig {
 
     boolean truncatesToMillis() {
         return "millis".equals(values.get(TIME_PRECISION));
+    }
+
+    boolean versionCountsTags() {
+        return values.get(VERSION_COUNTS_TAGS) instanceof Boolean counts && counts;
     }
 
     boolean keepsUnknownTags() {

@@ -34,6 +34,14 @@ final class DebeziumTypes {
         return schema != null && schema.name() != null && HEARTBEATS.contains(schema.name());
     }
 
+    /** Returns whether this is the key or value of the schema change topic, whose names include the connector's. */
+    static boolean isSchemaChange(@Nullable Schema schema) {
+        String name = schema == null ? null : schema.name();
+        return name != null
+                && name.startsWith("io.debezium.connector.")
+                && (name.endsWith(".SchemaChangeKey") || name.endsWith(".SchemaChangeValue"));
+    }
+
     /** Returns a {@code VariableScaleDecimal} as a {@code BigDecimal}, and any other value as it is. */
     static Object toDecimal(Object value) {
         return value instanceof Struct struct && DECIMAL.equals(struct.schema().name())

@@ -29,6 +29,9 @@ import org.apache.kafka.connect.data.Struct;
  */
 final class SinkMappings {
 
+    // A new message version must outweigh the tags that are removed together with an old one.
+    private static final int TAGS_PER_VERSION = 10_000;
+
     private final MessageSchema message;
     private final ScalarMappings scalars;
     private final ConverterConfig config;
@@ -46,9 +49,19 @@ final class SinkMappings {
 
     Mapping body() {
         // Sinks that check schema compatibility require a version.
-        SchemaBuilder builder =
-                SchemaBuilder.struct().version(message.versions().highest());
+        int highest = message.versions().highest();
+        SchemaBuilder builder = SchemaBuilder.struct()
+                .version(config.versionCountsTags() ? highest * TAGS_PER_VERSION + countTags(message.body()) : highest);
         return struct(builder, message.body(), LogicalType.PLAIN, /* isOptional= */ false, /* isBody= */ true);
+    }
+
+    private static int countTags(StructSchema struct) {
+        int count = struct.tagCount();
+        for (FieldSchema field : struct.fields()) {
+            StructSchema nested = field.struct();
+            count += nested == null ? 0 : countTags(nested);
+        }
+        return count;
     }
 
     private Mapping struct(

@@ -59,6 +59,8 @@ public final class WirecordConverter implements Converter, Versioned {
      * <ul>
      *   <li>Optional, tagged and versioned fields may be missing or null. Any other missing field is an error, and so
      *       is an unknown one.
+     *   <li>A name that differs from exactly one enum constant only in letter case or spaces means that constant. Names
+     *       stay as they are in a copy: a {@code Struct} whose schema has a version and the message's name, as a sink's has.
      *   <li>The default in the source's schema replaces a null, unless both sides can hold null.
      *   <li>Debezium's date, time, duration and decimal types are accepted. A timestamp without a zone counts as UTC.
      *       The time types of other connectors are rejected, because their unit is unknown.
@@ -77,8 +79,8 @@ public final class WirecordConverter implements Converter, Versioned {
                     : converters().get(topic).serialize(schema, value);
         } catch (RuntimeException e) {
             String hint = DebeziumTypes.isHeartbeat(schema)
-                    ? ", which has heartbeats and should match the config " + ConverterConfig.JSON_TOPICS
-                    : "";
+                    ? jsonTopicsHint("heartbeats")
+                    : DebeziumTypes.isSchemaChange(schema) ? jsonTopicsHint("schema changes") : "";
             throw failure("Failed to serialize the " + subject + " for topic " + topic + hint, e);
         }
     }
@@ -101,6 +103,10 @@ public final class WirecordConverter implements Converter, Versioned {
         } catch (RuntimeException e) {
             throw failure("Failed to deserialize the " + subject + " from topic " + topic, e);
         }
+    }
+
+    private static String jsonTopicsHint(String content) {
+        return ", which has " + content + " and should match the config " + ConverterConfig.JSON_TOPICS;
     }
 
     private TopicConverters converters() {

@@ -205,6 +205,18 @@ class DebeziumTest {
                 .contains("has heartbeats and should match the config json.topics"));
     }
 
+    @Test
+    void aSchemaChangeGetsTheHintAboutJsonTopics() {
+        for (String name : new String[] {"mysql.SchemaChangeKey", "sqlserver.SchemaChangeValue"}) {
+            Schema schema = SchemaBuilder.struct()
+                    .name("io.debezium.connector." + name)
+                    .field("databaseName", Schema.STRING_SCHEMA);
+
+            assertTrue(failure(converter(Row.class), new Struct(schema).put("databaseName", "shop"))
+                    .contains("has schema changes and should match the config json.topics"));
+        }
+    }
+
     private static String text(WirecordConverter converter, String topic, SchemaAndValue data) {
         return new String(requireNonNull(converter.fromConnectData(topic, data.schema(), data.value())), UTF_8);
     }

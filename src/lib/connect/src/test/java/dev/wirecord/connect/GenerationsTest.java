@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaRetired;
+import dev.wirecord.type.OpenEnum;
+import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.connect.data.Field;
@@ -34,6 +36,52 @@ class GenerationsTest {
         record Retired(
                 @KafkaField(after = "id") String fax,
                 @KafkaField(tag = 0) String email) {}
+    }
+
+    @KafkaMessage(type = DATA, versions = "0-1", flexible = "0+")
+    record Cart(List<Line> lines) {
+        record Line(int count) {}
+    }
+
+    @KafkaMessage(type = DATA, versions = "0-1", flexible = "0+")
+    record TaggedCart(List<TaggedLine> lines) {
+        record TaggedLine(int count, @KafkaField(tag = 0) int discount) {}
+    }
+
+    @KafkaMessage(type = DATA, versions = "0-2", flexible = "0+")
+    record VersionedCart(@KafkaField(versions = "2+") int total) {}
+
+    @KafkaMessage(type = DATA, versions = "0-1", flexible = "0+")
+    record Shift(OpenEnum<DayOfWeek> day) {}
+
+    @Test
+    void aNewTagRaisesTheSchemaVersionOnlyWithTheConfig() {
+        List<Record> carts = List.of(new Cart(List.of()), new TaggedCart(List.of()), new VersionedCart(1));
+
+        assertEquals(List.of(1, 1, 2), schemaVersions(carts));
+        assertEquals(List.of(10_000, 10_001, 20_000), schemaVersions(carts, "schema.version.counts.tags", "true"));
+    }
+
+    private static List<Integer> schemaVersions(List<Record> values, String... configs) {
+        return values.stream()
+                .map(value -> converter(value.getClass(), configs)
+                        .toConnectData("t", bytes(value))
+                        .schema()
+                        .version())
+                .toList();
+    }
+
+    @Test
+    void aForeignEnumNameMeansItsConstantButACopyKeepsItsBytes() {
+        WirecordConverter converter = converter(Shift.class);
+        byte[] stored = bytes(new Shift(OpenEnum.unknown("monday")));
+        SchemaAndValue data = converter.toConnectData("t", stored);
+
+        assertEquals("Struct{day=monday}", data.value().toString());
+        assertArrayEquals(stored, converter.fromConnectData("t", data.schema(), data.value()));
+        assertArrayEquals(
+                bytes(new Shift(OpenEnum.of(DayOfWeek.MONDAY))),
+                converter.fromConnectData("t", null, Map.of("day", "monday ")));
     }
 
     @Test
