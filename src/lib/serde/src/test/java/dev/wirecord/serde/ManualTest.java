@@ -30,7 +30,8 @@ class ManualTest {
     @Test
     void theStoredFormatShowsTheBytesOfTheFirstRecord(@TempDir Path directory) throws Exception {
         Class<?> type = Generation.compile(directory.resolve("first"), "Order", UpgradeTest.FIRST_ORDER);
-        String shown = String.join("", Page.matches("\\| `([0-9a-f ]+)` \\|\n", Manual.PAGE.text()));
+        String table = Page.read("reference/format.md").section("A value").text();
+        String shown = String.join("", Page.matches("\\| `([0-9a-f ]+)` \\|\n", table));
 
         Object order = WirecordDeserializer.of(type)
                 .deserialize("orders", HexFormat.of().parseHex(shown.replace(" ", "")));
