@@ -10,6 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Supports the generated codecs of classes. Programs do not need this class. Thread-safe. */
+@SuppressWarnings("exports") // callers do not need JSpecify
 public final class ClassValues {
 
     private ClassValues() {}

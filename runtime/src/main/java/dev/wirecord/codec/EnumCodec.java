@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the enum
  */
+@SuppressWarnings("exports") // callers do not need JSpecify
 public final class EnumCodec<E extends Enum<E>> {
 
     private final Class<E> type;

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@code put} method returns the index after the value. It rejects a value before it writes any part of it, so the
  * codec finds the field from the position.
  */
+@SuppressWarnings("exports") // callers do not need JSpecify
 public final class ScalarStructs {
 
     /** The encoding in versions that are not flexible. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Maps the classes of a sealed interface to their codes, and checks that a value has exactly one case. Generated code
  * uses this class; programs do not need it. Immutable and thread-safe.
  */
+@SuppressWarnings("exports") // callers do not need JSpecify
 public final class SealedCases {
 
     private final String struct;
