@@ -2,8 +2,6 @@ package dev.wirecord.serde;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param <V> the codec or encoder
  */
 final class ByTopic<V> {
-
-    // Covers the default names of Spring Kafka: orders-dlt, orders.DLT, orders-retry, orders-retry-0,
-    // orders-retry-1000-0.
-    private static final Pattern DERIVED =
-            Pattern.compile("(.+)[-._](?:dlt|dlq|retry(?:-\\d+)*)", Pattern.CASE_INSENSITIVE);
 
     // A client that creates topic names without end must not fill the heap.
     private static final int MAX_CACHED_TOPICS = 10_000;
@@ -45,7 +38,8 @@ final class ByTopic<V> {
         }
         V value = cache.get(topic);
         if (value == null) {
-            value = resolve(topic);
+            V entry = entry(topic);
+            value = entry == null ? unmapped : entry;
             if (value != null && cache.size() < MAX_CACHED_TOPICS) {
                 cache.put(topic, value);
             }
@@ -53,16 +47,13 @@ final class ByTopic<V> {
         return value;
     }
 
-    private @Nullable V resolve(String topic) {
+    /** Returns the entry of the topic, else that of its source topic, else null. */
+    @Nullable V entry(String topic) {
         String name = topic;
-        while (!mapped.containsKey(name)) {
-            Matcher derived = DERIVED.matcher(name);
-            if (!derived.matches()) {
-                return unmapped;
-            }
-            name = derived.group(1);
+        while (name != null && !mapped.containsKey(name)) {
+            name = TopicNames.source(name);
         }
-        return mapped.get(name);
+        return name == null ? null : mapped.get(name);
     }
 
     Map<String, V> mapped() {

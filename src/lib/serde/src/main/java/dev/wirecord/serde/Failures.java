@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the exceptions of the serializer and the deserializer. */
+/** Creates the exceptions and warnings of the serializer and the deserializer. */
 final class Failures {
 
     private Failures() {}
@@ -36,6 +36,13 @@ final class Failures {
                 : "";
         return new ClassCastException("Failed to serialize data" + where("for", topic) + ": expected "
                 + recordType.getName() + ", but was " + data.getClass().getTypeName() + advice);
+    }
+
+    /** Returns the warning about bytes that another serializer has produced. */
+    static String alreadySerialized(String topic) {
+        return "A value for topic " + topic + " is already a byte[], so it is written unchanged, and may not be in"
+                + " Wirecord's format. Spring Cloud Stream converts values to JSON unless you set"
+                + " spring.cloud.stream.bindings.<binding>.producer.use-native-encoding=true";
     }
 
     static SerializationException deserializing(@Nullable String topic, String problem) {

@@ -75,11 +75,17 @@ record Fallback<P>(
         if (format == FallbackFormat.JSON) {
             return startsWith(first, second);
         }
+        boolean startsLikeVersion =
+                second >= 0 && ((first == 0 && second > 0) || codec.versions().contains(first << Byte.SIZE | second));
         if (headers == null || headers.lastHeader(ForeignFormats.VALUE_SCHEMA_ID_HEADER) == null) {
-            return startsWith(first, second) && length >= (first == 0 ? ID_PREFIX_BYTES : GUID_PREFIX_BYTES);
+            if (startsWith(first, second) && length >= (first == 0 ? ID_PREFIX_BYTES : GUID_PREFIX_BYTES)) {
+                return true;
+            }
+            // Earlier releases ignored Apicurio's headers, so stored Wirecord values may have a copy of one.
+            return !startsLikeVersion && ForeignFormats.hasApicurioHeader(headers);
         }
         // With the header, the data has no prefix. But Kafka Streams and dead letter publishers also copy headers.
-        if (second >= 0 && ((first == 0 && second > 0) || codec.versions().contains(first << Byte.SIZE | second))) {
+        if (startsLikeVersion) {
             throw Failures.deserializing(
                     topic,
                     "the record has the header " + ForeignFormats.VALUE_SCHEMA_ID_HEADER

@@ -10,7 +10,7 @@ public enum FallbackFormat {
     JSON,
 
     /**
-     * Avro, Protobuf or JSON in the wire format of Confluent Schema Registry, recognized by its magic byte or its schema id
+     * Avro, Protobuf or JSON in the wire format of Confluent Schema Registry or Apicurio Registry, recognized by its magic byte or its schema id
      * header. The record must not have version 0, and schema ids must be below 2<sup>24</sup>.
      */
     SCHEMA_REGISTRY

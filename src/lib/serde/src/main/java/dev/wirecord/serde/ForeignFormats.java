@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,13 @@ final class ForeignFormats {
 
     static final String VALUE_SCHEMA_ID_HEADER = "__value_schema_id";
 
-    private static final List<String> SCHEMA_ID_HEADERS = List.of(VALUE_SCHEMA_ID_HEADER, "__key_schema_id");
+    // Apicurio Registry 2 writes one of these by default, and no prefix.
+    private static final List<String> APICURIO_HEADERS =
+            List.of("apicurio.value.globalId", "apicurio.value.contentId", "apicurio.value.artifactId");
+
+    private static final List<String> SCHEMA_ID_HEADERS = Stream.concat(
+                    Stream.of(VALUE_SCHEMA_ID_HEADER, "__key_schema_id"), APICURIO_HEADERS.stream())
+            .toList();
 
     // Registries count ids up. A larger number is more likely the start of a corrupt body.
     private static final int MAX_LIKELY_SCHEMA_ID = 1_000_000;
@@ -34,6 +41,17 @@ final class ForeignFormats {
                 .or(() -> schemaIdPrefix(data))
                 .or(() -> schemaIdHeader(headers))
                 .filter(format -> !isWellFormed(codec, data));
+    }
+
+    static boolean hasApicurioHeader(@Nullable Headers headers) {
+        if (headers != null) {
+            for (String name : APICURIO_HEADERS) {
+                if (headers.lastHeader(name) != null) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static Optional<String> text(byte[] data) {

@@ -29,6 +29,7 @@ final class SerdeConfigs {
     private final String topicsConfig;
 
     SerdeConfigs(Map<String, ?> configs, boolean isKey) {
+        UnknownConfigs.warn(configs.keySet());
         this.configs = configs;
         this.isKey = isKey;
         this.classConfig = classConfig(isKey);

@@ -22,6 +22,24 @@ record SerializedCodec(Class<?> recordType, Class<?> codecType) implements Seria
         return serialized;
     }
 
+    /** Finds the codec of the same name in the loader of a value's class, if it can encode that class. */
+    @SuppressWarnings("unchecked") // Both record classes have one name.
+    static <T> Optional<MessageCodec<T>> inLoaderOf(Class<?> valueType, MessageCodec<T> codec) {
+        try {
+            ClassLoader loader = valueType.getClassLoader();
+            Class<?> recordType = Class.forName(codec.recordType().getName(), false, loader);
+            if (!recordType.isAssignableFrom(valueType)) {
+                return Optional.empty();
+            }
+            return new SerializedCodec(
+                            recordType, Class.forName(codec.getClass().getName(), false, loader))
+                    .find()
+                    .map(found -> (MessageCodec<T>) found);
+        } catch (ClassNotFoundException e) {
+            return Optional.empty();
+        }
+    }
+
     @SuppressWarnings("unchecked") // A stream has no type arguments.
     MessageCodec<Object> resolve() throws InvalidObjectException {
         return (MessageCodec<Object>) find().orElseThrow(() -> new InvalidObjectException(notFound()));

@@ -4,6 +4,7 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.logical.Events;
 import dev.wirecord.schema.Versions;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,14 @@ final class ValueEncoder<T> {
     private final int fixedVersion;
     // Null for a fixed version, which then costs no interface call.
     private final @Nullable ToIntFunction<T> versionChoice;
+
+    // The class holds the encoder, and not the reverse, so a loader that a restart has replaced can be collected.
+    private final ClassValue<Optional<ValueEncoder<T>>> reloaded = new ClassValue<>() {
+        @Override
+        protected Optional<ValueEncoder<T>> computeValue(Class<?> type) {
+            return SerializedCodec.inLoaderOf(type, codec).map(twin -> of(twin, versions));
+        }
+    };
 
     private ValueEncoder(
             MessageCodec<T> codec, String versions, int fixedVersion, @Nullable ToIntFunction<T> versionChoice) {
@@ -74,6 +83,21 @@ final class ValueEncoder<T> {
 
     Class<T> recordType() {
         return codec.recordType();
+    }
+
+    /**
+     * Returns an encoder for the value, or null if it has another class. With Spring Boot's devtools, a class exists in
+     * two loaders, and the configs may have named the other one.
+     */
+    @Nullable ValueEncoder<T> forClassOf(T value) {
+        return recordType().isInstance(value)
+                ? this
+                : reloaded.get(value.getClass()).orElse(null);
+    }
+
+    /** Returns an encoder whose range is open. A fixed version stays, because an older codec rejects every range. */
+    ValueEncoder<T> withoutCeiling() {
+        return versionChoice == null ? this : of(codec, fixedVersion + "+");
     }
 
     byte[] encode(T value) {

@@ -48,7 +48,8 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
     /**
      * The config that maps topics to the record classes of values: a list of {@code topic:class} or
      * {@code topic:class:versions}. An entry also covers the topic's retry and dead letter topics, such as
-     * {@code orders-retry-0} and {@code orders-dlt}. Other topics have {@link #VALUE_CLASS_CONFIG}, or else are an error.
+     * {@code orders-retry-0} and {@code orders-dlt}. A dead letter topic that no entry covers, such as
+     * {@code dead-letter-topic-orders}, takes every listed class. Other topics have {@link #VALUE_CLASS_CONFIG}, or else are an error.
      */
     public static final String VALUE_TOPICS_CONFIG = "wirecord.value.topics";
 

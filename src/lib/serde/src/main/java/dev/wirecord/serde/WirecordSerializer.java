@@ -26,12 +26,13 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
 
     private final boolean configurable;
     private final boolean passesBytesThrough;
+    private final transient Warnings warnings = new Warnings();
     private transient volatile @Nullable ByTopic<ValueEncoder<T>> encoders;
 
     /**
      * Creates a serializer that gets its record class and versions from {@link #configure}. Unlike one from {@code of} or
      * from a serde, it passes a {@code byte[]} through unchanged, so that Spring Kafka can publish an unreadable record to
-     * a dead letter topic.
+     * a dead letter topic. For any other topic, it logs one warning.
      */
     public WirecordSerializer() {
         this(null, /* passesBytesThrough= */ true);
@@ -140,19 +141,41 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
             return null;
         }
         ByTopic<ValueEncoder<T>> mapping = encoders;
-        ValueEncoder<T> current = mapping == null ? null : mapping.find(topic);
-        if (current == null || !current.recordType().isInstance(data)) {
-            if (mapping != null && passesBytesThrough && data instanceof byte[] bytes) {
-                return bytes;
+        if (mapping == null) {
+            throw Failures.noClass(/* isSerializing= */ true, topic, null);
+        }
+        if (passesBytesThrough && data instanceof byte[] bytes) {
+            if (topic != null && !mapping.isKey()) {
+                warnings.once(topic, () -> TopicNames.holdsCopies(topic) ? null : Failures.alreadySerialized(topic));
             }
-            if (current == null) {
-                throw Failures.noClass(/* isSerializing= */ true, topic, mapping);
+            return bytes;
+        }
+        ValueEncoder<T> listed = mapping.find(topic);
+        ValueEncoder<T> encoder = listed == null ? null : listed.forClassOf(data);
+        RuntimeException failure;
+        if (encoder != null) {
+            try {
+                return encoder.encode(data);
+            } catch (RuntimeException e) {
+                failure = Failures.serializing(topic, e);
             }
+        } else if (listed == null) {
+            failure = Failures.noClass(/* isSerializing= */ true, topic, mapping);
+        } else {
             // Not wrapped: Kafka Streams lets its production exception handler skip every other exception.
-            throw Failures.wrongClass(topic, current.recordType(), data);
+            failure = Failures.wrongClass(topic, listed.recordType(), data);
+        }
+        return serializeDeadLetter(mapping, topic, data, failure);
+    }
+
+    private byte[] serializeDeadLetter(
+            ByTopic<ValueEncoder<T>> mapping, @Nullable String topic, T data, RuntimeException failure) {
+        ValueEncoder<T> encoder = configurable ? DeadLetters.encoder(mapping, topic, data) : null;
+        if (encoder == null) {
+            throw failure;
         }
         try {
-            return current.encode(data);
+            return encoder.encode(data);
         } catch (RuntimeException e) {
             throw Failures.serializing(topic, e);
         }

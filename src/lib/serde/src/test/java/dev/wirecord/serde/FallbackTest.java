@@ -144,6 +144,24 @@ public class FallbackTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"apicurio.value.globalId", "apicurio.value.contentId", "apicurio.value.artifactId"})
+    void anApicurioHeaderDecidesUnlessTheValueStartsLikeOurs(String name) {
+        Headers headers = new RecordHeaders().add(name, hex("0000000000000005"));
+
+        // The first is the Avro that Apicurio 2.6.13 writes for ("17", 2).
+        for (String avro : List.of("04313704", "", "00", "0000", "00 00000007 0261")) {
+            assertFallsBack(notes(SCHEMA_REGISTRY), headers, hex(avro));
+        }
+        assertEquals(new Note("a"), notes(SCHEMA_REGISTRY).deserialize("t", headers, WIRECORD));
+        for (FallbackFormat format : FallbackFormat.values()) {
+            assertFails(
+                    SerializationException.class,
+                    name,
+                    () -> notes(format).deserialize("t", headers, hex("0002 0261 00")));
+        }
+    }
+
     @Test
     void rejectsARecordThatStartsLikeTheFormat() {
         assertFails(

@@ -1,0 +1,27 @@
+package dev.wirecord.serde;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Logs at most one warning for each subject, such as a topic. Thread-safe. */
+final class Warnings {
+
+    private static final System.Logger LOG = System.getLogger(WirecordSerde.class.getName());
+
+    // A client that creates topic names without end must not fill the heap or the log.
+    private static final int MAX_SUBJECTS = 1_000;
+
+    private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
+    /** Logs the warning, unless it is null or the subject has been seen. */
+    void once(String subject, Supplier<@Nullable String> warning) {
+        if (seen.size() < MAX_SUBJECTS && seen.add(subject)) {
+            String text = warning.get();
+            if (text != null) {
+                LOG.log(System.Logger.Level.WARNING, text.replaceAll("\\p{Cntrl}", "?"));
+            }
+        }
+    }
+}
