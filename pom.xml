@@ -106,14 +106,20 @@
     <zstd.version>1.5.7-17</zstd.version>
     <lombok.version>1.18.48</lombok.version>
     <mapstruct.version>1.6.3</mapstruct.version>
+    <!-- The last major version that runs on Java 17. -->
+    <micronaut.version>4.10.8</micronaut.version>
     <!-- the version that kafka_2.13 brings log4j-core in -->
     <log4j.version>2.25.5</log4j.version>
     <netty.version>4.2.21.Final</netty.version>
     <older-netty.version>4.1.141.Final</older-netty.version>
     <picocli.version>4.7.7</picocli.version>
+    <quarkus.version>3.33.2</quarkus.version>
     <record-builder.version>52</record-builder.version>
     <scram.version>3.4</scram.version>
     <selenium.version>4.54.0</selenium.version>
+    <!-- The release train for Spring Boot 3. -->
+    <spring-cloud.version>2025.0.1</spring-cloud.version>
+    <older-spring-boot.version>3.5.16</older-spring-boot.version>
     <teavm.version>0.16.0</teavm.version>
 
     <assembly-plugin.version>3.8.0</assembly-plugin.version>

@@ -77,11 +77,14 @@
           <projectsDirectory>${it.directory}/projects</projectsDirectory>
           <!-- The module in net/ builds these. -->
           <pomExcludes>
+            <pomExclude>cloudstream/pom.xml</pomExclude>
             <pomExclude>fork/pom.xml</pomExclude>
             <pomExclude>gateway/pom.xml</pomExclude>
             <pomExclude>guide/pom.xml</pomExclude>
+            <pomExclude>micronaut/pom.xml</pomExclude>
             <pomExclude>net/pom.xml</pomExclude>
             <pomExclude>netty41/pom.xml</pomExclude>
+            <pomExclude>quarkus/pom.xml</pomExclude>
             <pomExclude>springboot/pom.xml</pomExclude>
             <pomExclude>topics/pom.xml</pomExclude>
             <pomExclude>upgrade/pom.xml</pomExclude>

@@ -69,11 +69,14 @@
           </scriptVariables>
           <pomExcludes combine.self="override"/>
           <pomIncludes>
+            <pomInclude>cloudstream/pom.xml</pomInclude>
             <pomInclude>fork/pom.xml</pomInclude>
             <pomInclude>gateway/pom.xml</pomInclude>
             <pomInclude>guide/pom.xml</pomInclude>
+            <pomInclude>micronaut/pom.xml</pomInclude>
             <pomInclude>net/pom.xml</pomInclude>
             <pomInclude>netty41/pom.xml</pomInclude>
+            <pomInclude>quarkus/pom.xml</pomInclude>
             <pomInclude>springboot/pom.xml</pomInclude>
             <pomInclude>topics/pom.xml</pomInclude>
             <pomInclude>upgrade/pom.xml</pomInclude>

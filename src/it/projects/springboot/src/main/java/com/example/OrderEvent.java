@@ -3,7 +3,6 @@ package com.example;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaUnknown;
-import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedFields;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -13,9 +12,7 @@ import java.util.UUID;
 @KafkaEvent
 public sealed interface OrderEvent {
     @KafkaCode(0)
-    record Placed(
-            UUID id, OpenEnum<Status> status, List<String> items, BigDecimal total, Instant at, TaggedFields unknown)
-            implements OrderEvent {}
+    record Placed(UUID id, Status status, List<String> items, BigDecimal total, Instant at) implements OrderEvent {}
 
     @KafkaCode(1)
     record Cancelled(UUID id, String reason) implements OrderEvent {}

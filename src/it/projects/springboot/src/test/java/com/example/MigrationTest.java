@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.MockRecord;
+import dev.wirecord.type.OpenEnum;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Takes two instances through the steps of the guide's migration and back, one instance at a time. */
 class MigrationTest {
@@ -94,6 +96,9 @@ class MigrationTest {
         kafka.topic("orders").produce("newer".getBytes(UTF_8), newer);
 
         Instance upgraded = start(Step.WRITE_WIRECORD);
+        // Spring Boot's mapper finds the Jackson module, which REST endpoints need after step 5.
+        assertThat(upgraded.context().getBean(JsonMapper.class).writeValueAsString(OpenEnum.of(OrderEvent.Status.PAID)))
+                .isEqualTo("\"PAID\"");
         postOrders(upgraded, 0);
 
         await().atMost(TIMEOUT)

@@ -1,0 +1,14 @@
+package com.example;
+
+import dev.wirecord.annotation.KafkaEvent;
+import io.micronaut.serde.annotation.Serdeable;
+
+@Serdeable
+@KafkaEvent
+public record Order(String id, Status status, int quantity) {
+
+    public enum Status {
+        NEW,
+        PAID
+    }
+}

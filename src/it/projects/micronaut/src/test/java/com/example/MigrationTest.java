@@ -1,0 +1,27 @@
+package com.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.wirecord.net.MockBroker;
+import io.micronaut.context.ApplicationContext;
+import io.micronaut.json.JsonMapper;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class MigrationTest {
+
+    @Test
+    void readsBothFormatsAndKeepsDeadLetters() throws Exception {
+        try (MockBroker kafka = MockBroker.start();
+                var context = ApplicationContext.run(Map.of("kafka.bootstrap.servers", kafka.address()))) {
+            Migration.check(kafka, context.getBean(JsonMapper.class)::writeValueAsBytes, "orders-dlt");
+
+            await().atMost(Duration.ofSeconds(120))
+                    .untilAsserted(() -> assertThat(context.getBean(Audit.class).seen())
+                            .hasSize(2)
+                            .hasOnlyElementsOfType(Order.class));
+        }
+    }
+}
