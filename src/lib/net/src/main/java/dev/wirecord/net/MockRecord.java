@@ -2,7 +2,10 @@ package dev.wirecord.net;
 
 import dev.wirecord.record.Record;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param record the record with its bytes and headers
  */
 public record MockRecord(int partition, Record record) {
+
+    private static final HexFormat HEX = HexFormat.of().withPrefix("\\x");
 
     /** Returns the record's offset in its partition. */
     public long offset() {
@@ -55,9 +60,39 @@ public record MockRecord(int partition, Record record) {
         return bytes == null ? null : StandardCharsets.UTF_8.decode(bytes).toString();
     }
 
-    /** Returns partition, offset, key and value, such as {@code "0@17 key=value"}. */
+    /**
+     * Returns partition, offset, key and value, such as {@code "0@17 key=value"}. Control characters and bytes that are not UTF-8
+     * are escaped, as in {@code \x00}.
+     */
     @Override
     public String toString() {
-        return partition + "@" + offset() + " " + key() + "=" + value();
+        return partition + "@" + offset() + " " + escape(record.key()) + "=" + escape(record.value());
+    }
+
+    private static String escape(@Nullable ByteBuffer bytes) {
+        if (bytes == null) {
+            return "null";
+        }
+        StringBuilder text = new StringBuilder();
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer rest = bytes.duplicate();
+        CharBuffer chars = CharBuffer.allocate(rest.remaining());
+        while (rest.hasRemaining()) {
+            boolean isMalformed =
+                    decoder.reset().decode(rest, chars.clear(), true).isError();
+            chars.flip().codePoints().forEach(c -> append(text, c));
+            if (isMalformed) {
+                text.append(HEX.formatHex(new byte[] {rest.get()}));
+            }
+        }
+        return text.toString();
+    }
+
+    private static void append(StringBuilder text, int codePoint) {
+        switch (Character.getType(codePoint)) {
+            case Character.CONTROL, Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
+                text.append(HEX.formatHex(Character.toString(codePoint).getBytes(StandardCharsets.UTF_8)));
+            default -> text.appendCodePoint(codePoint);
+        }
     }
 }

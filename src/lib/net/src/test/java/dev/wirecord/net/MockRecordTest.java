@@ -1,6 +1,7 @@
 package dev.wirecord.net;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import org.junit.jupiter.api.AutoClose;
@@ -31,5 +32,16 @@ class MockRecordTest {
         assertArrayEquals(new byte[0], topic.records().get(0).valueBytes());
         assertArrayEquals(new byte[0], topic.records().get(1).keyBytes());
         assertNull(topic.records().get(1).valueBytes());
+    }
+
+    @Test
+    void printsTextAndEscapesBinaryData() {
+        byte[] value = {0, 'a', 0x1b, '\n', (byte) 0xff, (byte) 0xc3, (byte) 0xa4, (byte) 0xc3};
+        MockTopic topic =
+                kafka.topic("orders").create(1).produce(new byte[0], value).add(null, "two apples");
+
+        assertEquals(
+                "[0@0 =\\x00a\\x1b\\x0a\\xffä\\xc3, 0@1 null=two apples]",
+                topic.records().toString());
     }
 }
