@@ -207,7 +207,8 @@ public abstract class SavedConversation implements Closeable {
                         event.client(),
                         event.broker(),
                         event.detail(),
-                        event.waitTime()))) {
+                        event.waitTime(),
+                        event.isInterruptedByBroker()))) {
                     break;
                 }
             }

@@ -204,7 +204,7 @@ final class Disconnects {
     /** Adds the requests that have no exchange, because they exceed the reader's frame limit. That is also the brokers' default. */
     private void reportWithoutExchange(List<Finding> findings) {
         Map<String, List<ConnectionEvent>> byBroker = insideRequests.values().stream()
-                .filter(event -> event.message().startsWith("connection closed by the broker"))
+                .filter(ConnectionEvent::isInterruptedByBroker)
                 .collect(Collectors.groupingBy(ConnectionEvent::broker, TreeMap::new, Collectors.toList()));
         for (List<ConnectionEvent> events : byBroker.values()) {
             Tally tally = new Tally();

@@ -14,9 +14,16 @@ import java.util.Locale;
  * @param broker the broker's address
  * @param message a lower-case phrase that quotes no payload
  * @param waitTime for how long a connection attempt had no reply; otherwise zero
+ * @param isInterruptedByBroker whether the broker closed the connection inside a frame
  */
 public record ConnectionEvent(
-        String kind, Instant time, String client, String broker, String message, Duration waitTime) {
+        String kind,
+        Instant time,
+        String client,
+        String broker,
+        String message,
+        Duration waitTime,
+        boolean isInterruptedByBroker) {
 
     /** Returns a constant's name as words, such as {@code unmatched response}. */
     public static String words(String constant) {

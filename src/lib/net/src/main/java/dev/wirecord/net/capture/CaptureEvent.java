@@ -70,6 +70,7 @@ public final class CaptureEvent {
     private final long bytes;
     private final OptionalInt correlationId;
     private final Duration waitTime;
+    private final boolean isInterruptedByBroker;
 
     CaptureEvent(
             Kind kind,
@@ -80,6 +81,20 @@ public final class CaptureEvent {
             long bytes,
             OptionalInt correlationId,
             Duration waitTime) {
+        this(kind, time, client, broker, detail, bytes, correlationId, waitTime, false);
+    }
+
+    CaptureEvent(
+            Kind kind,
+            Instant time,
+            String client,
+            String broker,
+            String detail,
+            long bytes,
+            OptionalInt correlationId,
+            Duration waitTime,
+            boolean isInterruptedByBroker) {
+        this.isInterruptedByBroker = isInterruptedByBroker;
         this.kind = kind;
         this.time = time;
         this.client = client;
@@ -92,6 +107,7 @@ public final class CaptureEvent {
     }
 
     private CaptureEvent(Kind kind, Exchange exchange, Duration waitTime) {
+        this.isInterruptedByBroker = false;
         this.kind = kind;
         this.time = exchange.time();
         this.client = exchange.client();
@@ -184,6 +200,14 @@ public final class CaptureEvent {
      */
     public Duration waitTime() {
         return waitTime;
+    }
+
+    /**
+     * Returns whether the broker, and not the client, ended the connection in a {@link Kind#CLOSED_INSIDE_REQUEST} or {@link
+     * Kind#CLOSED_INSIDE_RESPONSE} event. It is false for all other kinds.
+     */
+    public boolean isInterruptedByBroker() {
+        return isInterruptedByBroker;
     }
 
     @Override

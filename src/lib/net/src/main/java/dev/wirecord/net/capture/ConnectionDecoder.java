@@ -310,7 +310,7 @@ final class ConnectionDecoder {
                 String detail = "connection closed by the " + (closer == client ? "client" : "broker") + " after "
                         + sent + " of " + size + " bytes of a " + (side == client ? "request" : "response");
                 Kind kind = side == client ? Kind.CLOSED_INSIDE_REQUEST : Kind.CLOSED_INSIDE_RESPONSE;
-                matcher.report(kind, time, detail, size);
+                matcher.reportIncomplete(kind, time, detail, size, closer != client);
             }
         }
     }

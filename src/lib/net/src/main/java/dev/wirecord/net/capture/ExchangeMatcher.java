@@ -230,6 +230,12 @@ final class ExchangeMatcher {
         events.report(new CaptureEvent(kind, time, client, broker, detail, bytes, OptionalInt.empty(), Duration.ZERO));
     }
 
+    /** Reports a frame that one side interrupted by closing the connection. */
+    void reportIncomplete(Kind kind, Instant time, String detail, long bytes, boolean isByBroker) {
+        events.report(new CaptureEvent(
+                kind, time, client, broker, detail, bytes, OptionalInt.empty(), Duration.ZERO, isByBroker));
+    }
+
     private Call removeOldest() {
         Call call = calls.remove();
         inFlightBytes -= call.bytes();

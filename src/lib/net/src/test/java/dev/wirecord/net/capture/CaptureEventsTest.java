@@ -79,6 +79,8 @@ class CaptureEventsTest {
 
         assertEquals(Kind.CLOSED_INSIDE_REQUEST, inRequest.kind());
         assertEquals(1_000, inRequest.bytes());
+        assertEquals(closer.equals("broker"), inRequest.isInterruptedByBroker());
+        assertEquals(closer.equals("broker"), inResponse.isInterruptedByBroker());
         assertEquals(Kind.CLOSED_INSIDE_RESPONSE, inResponse.kind());
         assertEquals(
                 "connection closed by the " + closer + " after " + response.length + " of 1000 bytes of a response",
