@@ -16,7 +16,7 @@ public final class Diagnoser {
     private final Transactions transactions;
     private final ResponseErrors errors;
     private final StalledConsumers stalls;
-    private final UnassignedTopics unassigned = new UnassignedTopics(coverage);
+    private final UnassignedTopics unassigned;
     private final UnsupportedApis unsupported = new UnsupportedApis(coverage);
     private final MetadataConflicts conflicts = new MetadataConflicts(coverage);
     private final FailedConnections failedConnections = new FailedConnections(coverage);
@@ -29,6 +29,7 @@ public final class Diagnoser {
     public Diagnoser(UnaryOperator<String> topicNames, EvidenceCommand command) {
         this.command = command;
         this.routes = new Routes(coverage, topicNames);
+        this.unassigned = new UnassignedTopics(coverage, topicNames);
         this.transactions = new Transactions(topicNames);
         this.stalls = new StalledConsumers(coverage, topicNames, transactions);
         this.errors = new ResponseErrors(coverage, topicNames, transactions);

@@ -17,12 +17,15 @@ import dev.wirecord.kafka.ConsumerProtocolSubscription;
 import dev.wirecord.kafka.ConsumerProtocolSubscriptionCodec;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -37,24 +40,35 @@ final class UnassignedTopics {
     private static final int MAX_REPORTED_TOPICS = 20;
 
     /** A leader whose metadata lacks a new topic soon rebalances again. */
-    private static final Duration MIN_DURATION = Duration.ofSeconds(10);
+    static final Duration MIN_DURATION = Duration.ofSeconds(10);
 
-    /** A leader's JoinGroup response. {@code subscribers} has the first member for each topic. */
-    private record Join(long generation, String assignor, Map<String, String> subscribers, boolean isUniform) {}
+    /**
+     * A leader's JoinGroup response. {@code subscribers} has the first member for each topic, and {@code lastPartitions} the
+     * highest partition that a member owns.
+     */
+    private record Join(
+            long generation,
+            String assignor,
+            Map<String, String> subscribers,
+            boolean isUniform,
+            Map<String, Integer> lastPartitions) {}
 
     /** A generation with unassigned topics, which are the only ones that its join retains. */
     private record Gap(String group, Join join, ClientName leader, Tally tally) {}
 
     private final Coverage coverage;
+    private final AddedPartitions addedPartitions;
     private final LruMap<String, Join> joins = new LruMap<>(MAX_JOINS);
     private final LruMap<String, Gap> current = new LruMap<>(MAX_GROUPS);
     private final Map<String, Gap> longest = new LinkedHashMap<>();
 
-    UnassignedTopics(Coverage coverage) {
+    UnassignedTopics(Coverage coverage, UnaryOperator<String> topicNames) {
+        this.addedPartitions = new AddedPartitions(coverage, topicNames);
         this.coverage = coverage;
     }
 
     void add(DecodedExchange exchange) {
+        addedPartitions.add(exchange);
         ExchangeDetails details = exchange.details();
         if (details.groups().isEmpty()
                 || details.isFailure()
@@ -85,6 +99,7 @@ final class UnassignedTopics {
         Map<String, String> subscribers = new TreeMap<>();
         Set<Set<String>> subscriptions = new HashSet<>();
         Set<String> owned = new HashSet<>();
+        Map<String, Integer> lastPartitions = new HashMap<>();
         for (FieldValues member : members) {
             ConsumerProtocolSubscription subscription =
                     decode(ConsumerProtocolSubscriptionCodec.INSTANCE, member, "Metadata");
@@ -95,7 +110,10 @@ final class UnassignedTopics {
             subscriptions.add(new HashSet<>(subscription.topics()));
             subscription.ownedPartitions().stream()
                     .filter(topic -> !topic.partitions().isEmpty())
-                    .forEach(topic -> owned.add(topic.topic()));
+                    .forEach(topic -> {
+                        owned.add(topic.topic());
+                        addLast(lastPartitions, topic.topic(), topic.partitions());
+                    });
         }
         // A cooperative rebalance leaves a partition unassigned until its owner has revoked it.
         subscribers.keySet().removeAll(owned);
@@ -106,7 +124,8 @@ final class UnassignedTopics {
                                 Fields.number(response, "GenerationId", -1),
                                 assignor,
                                 subscribers,
-                                subscriptions.size() == 1))
+                                subscriptions.size() == 1,
+                                lastPartitions))
                 != null) {
             coverage.addOverflow();
         }
@@ -124,10 +143,14 @@ final class UnassignedTopics {
             if (member.get("Assignment") instanceof ByteBuffer bytes && bytes.hasRemaining()) {
                 decode(ConsumerProtocolAssignmentCodec.INSTANCE, member, "Assignment").assignedPartitions().stream()
                         .filter(topic -> !topic.partitions().isEmpty())
-                        .forEach(topic -> unassigned.remove(NameText.abbreviate(topic.topic())));
+                        .forEach(topic -> {
+                            unassigned.remove(NameText.abbreviate(topic.topic()));
+                            addLast(join.lastPartitions(), topic.topic(), topic.partitions());
+                        });
             }
         }
         coverage.addChecked(Coverage.Check.ASSIGNMENTS, exchange);
+        addedPartitions.assign(group, exchange, join.lastPartitions());
         current.remove(group);
         if (!unassigned.isEmpty() && exchange.isSelected()) {
             unassigned
@@ -143,6 +166,13 @@ final class UnassignedTopics {
         }
     }
 
+    private void addLast(Map<String, Integer> lastPartitions, String topic, List<Integer> partitions) {
+        String name = NameText.abbreviate(topic);
+        if (coverage.entry(lastPartitions, name, MAX_TOPICS, () -> -1) != null) {
+            lastPartitions.merge(name, Collections.max(partitions), Math::max);
+        }
+    }
+
     /** Reads bytes with a version prefix. Later versions only append fields, so Kafka too reads them as the latest that it knows. */
     private static <T> T decode(MessageCodec<T> codec, FieldValues member, String field) {
         ByteBuffer bytes = member.get(field) instanceof ByteBuffer value ? value.slice() : ByteBuffer.allocate(0);
@@ -152,6 +182,7 @@ final class UnassignedTopics {
 
     /** Adds a successful heartbeat, which shows that its generation is still in effect. */
     private void heartbeat(String group, DecodedExchange exchange) {
+        addedPartitions.heartbeat(group, exchange);
         Gap gap = current.get(group);
         if (gap == null || gap.join().generation() != Fields.number(exchange.request(), "GenerationId", -1)) {
             return;
@@ -182,6 +213,7 @@ final class UnassignedTopics {
                 findings.add(finding(gap));
             }
         }
+        addedPartitions.report(findings);
     }
 
     private static Finding finding(Gap gap) {

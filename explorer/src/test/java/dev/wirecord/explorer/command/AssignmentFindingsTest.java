@@ -4,7 +4,10 @@ import static dev.wirecord.explorer.command.TestMessages.heartbeat;
 import static dev.wirecord.explorer.command.TestMessages.heartbeatResponse;
 import static dev.wirecord.explorer.command.TestMessages.leaders;
 import static dev.wirecord.explorer.command.TestMessages.lookup;
+import static dev.wirecord.explorer.command.TestMessages.produce;
+import static dev.wirecord.explorer.command.TestMessages.produced;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.explorer.command.TestCapture.Connection;
@@ -81,6 +84,41 @@ class AssignmentFindingsTest {
                         "member sms-1",
                         "different subscriptions")
                 .assertEvidence("assignedPartitions");
+    }
+
+    private void write(int partition, Errors error) {
+        capture.connect("shop", 2).call(1_000, 1_001, 9, produce(), produced(partition, error));
+    }
+
+    @Test
+    void aNewPartitionReceivesRecordsAndStaysUnassigned() {
+        rebalance(member("sms-1", "orders"), assign("mail-1", INVOICES_0), assign("sms-1", ORDERS_0));
+        write(1, Errors.NONE);
+        beat(9);
+        capture.findings().assertNone();
+
+        beat(13);
+        capture.findings()
+                .assertFirst("TOPIC_UNASSIGNED", "partition 1 of topic orders", "group app", "metadata.max.age.ms")
+                .assertEvidence("assignedPartitions");
+    }
+
+    @Test
+    void recordsInAnAssignedPartitionAreHealthy() {
+        rebalance(member("sms-1", "orders"), assign("mail-1", INVOICES_0), assign("sms-1", ORDERS_0));
+        write(0, Errors.NONE);
+        beat(13);
+
+        capture.findings().assertNone();
+    }
+
+    @Test
+    void aFailedWriteDoesNotShowThatAPartitionExists() {
+        rebalance(member("sms-1", "orders"), assign("mail-1", INVOICES_0), assign("sms-1", ORDERS_0));
+        write(1, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        beat(13);
+
+        assertFalse(capture.findings().kinds().contains("TOPIC_UNASSIGNED"));
     }
 
     @Test
