@@ -164,4 +164,19 @@ public final class ClusterProbe implements MockProbe {
     public void commitIfAbsent(String groupId, TopicPartition partition, long offset) {
         lock.run(() -> groups.commitIfAbsent(groupId, partition.topic(), partition.partition(), offset));
     }
+
+    @Override
+    public Optional<JoinedMember> joinGroup(String groupId, String clientId) {
+        return lock.call(() -> groups.addSimulatedMember(groupId, clientId)).map(member -> new JoinedMember() {
+            @Override
+            public boolean hasPartitions() {
+                return lock.call(member::hasPartitions);
+            }
+
+            @Override
+            public void leave() {
+                lock.run(member::leave);
+            }
+        });
+    }
 }

@@ -53,4 +53,17 @@ public interface MockProbe {
 
     /** Commits an offset for a group, unless it has one for the partition. */
     void commitIfAbsent(String groupId, TopicPartition partition, long offset);
+
+    /** Adds a member that takes a client's partitions; empty unless it is a consumer group or a stable classic group. */
+    Optional<JoinedMember> joinGroup(String groupId, String clientId);
+
+    /** A simulated group member, which neither consumes nor commits. */
+    interface JoinedMember {
+
+        /** Returns whether the partitions have been revoked from their owner. */
+        boolean hasPartitions();
+
+        /** Leaves the group, which reassigns the partitions. Call it once. */
+        void leave();
+    }
 }

@@ -13,6 +13,7 @@ import dev.wirecord.net.mock.group.AssignedMember;
 import dev.wirecord.net.mock.group.ClassicClient;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Identity;
+import dev.wirecord.net.mock.group.SimulatedMember;
 import dev.wirecord.net.mock.group.Timer;
 import dev.wirecord.net.mock.group.TopicPartition;
 import dev.wirecord.net.mock.group.classic.Generations.State;
@@ -83,6 +84,11 @@ public final class ClassicGroup implements Group {
     /** Takes over the members of a group of another protocol, and makes them rejoin. */
     public void adopt(int generation, List<ClassicClient> members) {
         generations.adopt(generation, members);
+    }
+
+    /** Adds a simulated member that takes all partitions; empty unless the group is stable. */
+    public Optional<SimulatedMember> addSimulatedMember() {
+        return generations.state() == State.STABLE ? Optional.of(generations.addSimulatedMember()) : Optional.empty();
     }
 
     /** Returns the members in join order. */

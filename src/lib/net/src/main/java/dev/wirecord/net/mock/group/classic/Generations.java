@@ -12,12 +12,14 @@ import dev.wirecord.kafka.SyncGroupResponseBuilder;
 import dev.wirecord.net.mock.MockRequestContext;
 import dev.wirecord.net.mock.group.Alarm;
 import dev.wirecord.net.mock.group.ClassicClient;
+import dev.wirecord.net.mock.group.SimulatedMember;
 import dev.wirecord.net.mock.group.Timer;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -59,6 +61,10 @@ final class Generations {
     private String protocol = "";
     private boolean isFirstRebalance;
     private boolean hasNewcomers;
+    private boolean hasSimulatedMember;
+
+    /** Whether the simulated member has all partitions of the current generation. */
+    private boolean isAssignmentWithheld;
 
     Generations(Timer timer, ClassicSettings settings, Roster roster) {
         this.timer = timer;
@@ -221,9 +227,49 @@ final class Generations {
 
     /** Completes the join phase if all members have joined. */
     void completeIfAllJoined() {
-        if (state == State.JOINING && !isFirstRebalance && expected.isEmpty() && roster.all(ClassicMember::isJoining)) {
+        if (haveAllJoined() && !awaitsSimulatedMember()) {
             completeJoin();
         }
+    }
+
+    private boolean haveAllJoined() {
+        return state == State.JOINING
+                && !isFirstRebalance
+                && expected.isEmpty()
+                && roster.all(ClassicMember::isJoining);
+    }
+
+    /**
+     * Returns whether the join phase stays open until the simulated member leaves. Members that have revoked everything then get
+     * their partitions back at once, and not a heartbeat interval later.
+     */
+    private boolean awaitsSimulatedMember() {
+        return hasSimulatedMember
+                && !roster.isEmpty()
+                && roster.all(member -> ConsumerMetadata.subscription(member.metadata(protocol)).stream()
+                        .flatMap(subscription -> subscription.ownedPartitions().stream())
+                        .allMatch(topic -> topic.partitions().isEmpty()));
+    }
+
+    /** Starts a rebalance in which a simulated member takes all partitions. The group must be stable. */
+    SimulatedMember addSimulatedMember() {
+        hasSimulatedMember = true;
+        rebalance();
+        return new SimulatedMember() {
+            @Override
+            public boolean hasPartitions() {
+                return isAssignmentWithheld || (haveAllJoined() && awaitsSimulatedMember());
+            }
+
+            @Override
+            public void leave() {
+                hasSimulatedMember = false;
+                if (state == State.JOINING || (state == State.STABLE && isAssignmentWithheld)) {
+                    rebalance();
+                }
+                isAssignmentWithheld = false;
+            }
+        };
     }
 
     /** Starts a generation with the members that have joined. Absent static members stay in the group. */
@@ -277,6 +323,10 @@ final class Generations {
     private void assign(List<SyncGroupRequestAssignment> assignments) {
         Map<String, ByteBuffer> byMember = new HashMap<>();
         assignments.forEach(each -> byMember.put(each.memberId(), each.assignment()));
+        isAssignmentWithheld = hasSimulatedMember;
+        if (isAssignmentWithheld) {
+            byMember.replaceAll((member, assignment) -> ConsumerMetadata.assignment(Set.of()));
+        }
         state = State.STABLE;
         for (ClassicMember member : roster.members()) {
             member.assign(byMember.getOrDefault(member.id(), ClassicMember.NOTHING));

@@ -14,6 +14,7 @@ import dev.wirecord.net.mock.group.ClassicClient;
 import dev.wirecord.net.mock.group.Client;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.Identity;
+import dev.wirecord.net.mock.group.SimulatedMember;
 import dev.wirecord.net.mock.group.Timer;
 import dev.wirecord.net.mock.group.TopicPartition;
 import java.time.Duration;
@@ -39,6 +40,9 @@ public final class ConsumerGroup implements Group {
     /** The first OffsetCommit version that members of a consumer group may use. */
     private static final int FIRST_COMMIT = 9;
 
+    /** The heartbeat interval of a member that waits for the partitions of a simulated member. */
+    private static final int DISPLACED_HEARTBEAT_MILLIS = 100;
+
     private final Timer timer;
     private final Supplier<ConsumerSettings> settings;
     private final Supplier<? extends Collection<ReadableTopic>> topics;
@@ -46,6 +50,9 @@ public final class ConsumerGroup implements Group {
     private final TargetAssignment target = new TargetAssignment();
     private Set<ReadableTopic> subscribed = Set.of();
     private Runnable onlyClassic = () -> {};
+
+    /** The client id of the member whose partitions a simulated member takes. */
+    private @Nullable String displacedClient;
 
     /** The initial value is the same as on brokers. */
     private int epoch = 1;
@@ -140,9 +147,40 @@ public final class ConsumerGroup implements Group {
         return new ConsumerGroupHeartbeatResponseBuilder()
                 .memberId(member.id())
                 .memberEpoch(member.epoch())
-                .heartbeatIntervalMs((int) settings.get().heartbeat().toMillis())
+                .heartbeatIntervalMs(
+                        isDisplaced(member)
+                                ? DISPLACED_HEARTBEAT_MILLIS
+                                : (int) settings.get().heartbeat().toMillis())
                 .assignment(isWhole || !before.equals(member.assigned()) ? assignment(member) : null)
                 .build();
+    }
+
+    /** Adds a simulated member that takes the partitions of a client. */
+    public SimulatedMember addSimulatedMember(String clientId) {
+        displacedClient = clientId;
+        assignAnew(true);
+        return new SimulatedMember() {
+            @Override
+            public boolean hasPartitions() {
+                return roster.members().stream()
+                        .filter(member -> isDisplaced(member))
+                        .anyMatch(member -> member.assigned().isEmpty() && !member.isRevoking());
+            }
+
+            @Override
+            public void leave() {
+                displacedClient = null;
+                assignAnew(true);
+            }
+        };
+    }
+
+    private boolean isDisplaced(ConsumerMember member) {
+        return member.client().id().equals(displacedClient);
+    }
+
+    private Set<TopicIdPartition> targetOf(ConsumerMember member) {
+        return isDisplaced(member) ? Set.of() : target.of(member);
     }
 
     private void extendSession(ConsumerMember member) {
@@ -234,7 +272,7 @@ public final class ConsumerGroup implements Group {
         assignAnew(false);
         return member.epoch() < epoch
                 || member.isRevoking()
-                || member.canProceed(target.of(member), partition -> roster.isFree(partition, member));
+                || member.canProceed(targetOf(member), partition -> roster.isFree(partition, member));
     }
 
     private ConsumerMember requireClassic(Identity client) {
@@ -352,7 +390,7 @@ public final class ConsumerGroup implements Group {
 
     private void reconcile(ConsumerMember member, Optional<Set<TopicIdPartition>> owned) {
         boolean wasRevoking = member.isRevoking();
-        member.reconcile(target.epoch(), target.of(member), partition -> roster.isFree(partition, member), owned);
+        member.reconcile(target.epoch(), targetOf(member), partition -> roster.isFree(partition, member), owned);
         if (!member.isRevoking()) {
             member.revocation().clear();
         } else if (!wasRevoking) {

@@ -13,6 +13,7 @@ import dev.wirecord.net.mock.group.CommittedOffset;
 import dev.wirecord.net.mock.group.Group;
 import dev.wirecord.net.mock.group.GroupSnapshot;
 import dev.wirecord.net.mock.group.Groups;
+import dev.wirecord.net.mock.group.SimulatedMember;
 import dev.wirecord.net.mock.group.TopicPartition;
 import dev.wirecord.net.mock.group.classic.ClassicGroup;
 import dev.wirecord.net.mock.group.classic.ClassicSettings;
@@ -146,6 +147,15 @@ public final class GroupCoordinator implements ApiHandler {
             fencedMembers.add(groupId, member.client());
         }
         return fenced.size();
+    }
+
+    /** Adds a simulated member that takes a client's partitions; empty unless it is a consumer group or a stable classic group. */
+    public Optional<SimulatedMember> addSimulatedMember(String groupId, String clientId) {
+        Group group = groups.find(groupId).orElse(null);
+        if (group instanceof ConsumerGroup consumer) {
+            return Optional.of(consumer.addSimulatedMember(clientId));
+        }
+        return group instanceof ClassicGroup classic ? classic.addSimulatedMember() : Optional.empty();
     }
 
     /** Begins to look for silent members among the current members of a group. */
