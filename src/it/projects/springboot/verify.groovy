@@ -1,6 +1,6 @@
 // The tests ran, and the guide shows their code.
 assert new File(basedir, 'target/surefire-reports/TEST-org.example.OrderListenerTest.xml').text.contains('tests="9"')
-assert new File(basedir, 'target/surefire-reports/TEST-org.example.FaultSweepTest.xml').text.contains('tests="5"')
+assert new File(basedir, 'target/surefire-reports/TEST-org.example.FaultSweepTest.xml').text.contains('tests="6"')
 // One context for all tests and runs of the application, and one for each planted bug.
 assert (new File(basedir, 'build.log').text =~ /Started \S+ in /).size() == 3
 

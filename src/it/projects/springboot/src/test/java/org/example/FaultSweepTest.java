@@ -22,7 +22,9 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.test.context.TestPropertySource;
 
 /** The sweep finds two planted bugs with the producer's default timeouts, and accepts the application without them. */
@@ -66,6 +68,41 @@ class FaultSweepTest {
         }
     }
 
+    /** A sweep with one run injects the first fault of the first Produce request that can get one. */
+    @SpringBootTest
+    @Import(MockKafkaConfiguration.class)
+    static class Templates {
+
+        @Autowired
+        MockBroker kafka;
+
+        @Autowired
+        KafkaTemplate<String, String> shared;
+
+        @Autowired
+        ProducerFactory<String, String> factory;
+
+        @FaultSweep(strict = true, maxRuns = 1, quietMillis = 100)
+        void own() {
+            var own = new DefaultKafkaProducerFactory<String, String>(factory.getConfigurationProperties());
+            try {
+                order(new KafkaTemplate<>(own));
+            } finally {
+                own.destroy();
+            }
+        }
+
+        @FaultSweep(strict = true, maxRuns = 1, quietMillis = 100)
+        void context() {
+            order(shared);
+        }
+
+        private void order(KafkaTemplate<String, String> template) {
+            assertThat(template.send("orders", "17", "two apples")).succeedsWithin(Duration.ofSeconds(30));
+            kafka.topic("invoices").await(1, Duration.ofSeconds(30));
+        }
+    }
+
     @BeforeAll
     static void sweep() {
         // Each class has its own context and mock, and a sweep mostly waits.
@@ -94,6 +131,7 @@ class FaultSweepTest {
                         "Produce #1: lost response",
                         "Produce #1: outage of responses",
                         "OffsetCommit #1: fenced member",
+                        "Fetch (first delivery) #1: rolling deployment",
                         "Fetch #1: outage (NOT_LEADER_OR_FOLLOWER)");
     }
 
@@ -128,6 +166,23 @@ class FaultSweepTest {
         assertThat(messages(events.failed().stream()))
                 .singleElement(STRING)
                 .contains("declare a field @Autowired MockBroker kafka, and remove the MockBroker parameters");
+    }
+
+    @Test
+    void theTestsOwnTemplateGetsNoFaultsButTheContextsDoes() {
+        Events events = EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(Templates.class))
+                .execute()
+                .testEvents();
+
+        assertThat(events.succeeded().count()).isEqualTo(5);
+        assertThat(events.failed()
+                        .map(run -> run.getTestDescriptor().getUniqueId().toString()))
+                .singleElement(STRING)
+                .contains("context()");
+        assertThat(messages(events.failed().stream()))
+                .singleElement(STRING)
+                .contains("The fault hit a client that may be the test's own");
     }
 
     @Test

@@ -135,11 +135,11 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
         // The offsets and records of clients that never pause depend on timing.
         return isQuiet
                 ? new Expectations(
-                        identities.get(),
+                        checks.confirmedIdentities(),
                         atVerify,
                         checks.measureProgress(),
                         checks.duplicates().uniqueTopics())
-                : Expectations.of(identities.get());
+                : Expectations.of(checks.confirmedIdentities());
     }
 
     @Override
@@ -157,6 +157,11 @@ final class CleanRun extends SweepRun implements AfterTestExecutionCallback, Tes
             return "No client sent a request to the shared MockBroker during the " + name
                     + " that a fault can affect, so there is nothing to sweep. Use its address() as bootstrap.servers,"
                     + " and let the test trigger some work";
+        }
+        if (!SharedMocks.usesInjectedMock(context) && SharedMocks.hasField(context)) {
+            return "The test's MockBroker field is null in the instance that JUnit has created, so there is nothing to sweep."
+                    + " Set it before the test method. If an extension runs the test on another instance, as @QuarkusTest"
+                    + " does, make the field static";
         }
         if (SharedMocks.hasSpringAnnotation(context.getRequiredTestClass())) {
             return "No client sent a request to an injected MockBroker, so there is nothing to sweep. To sweep the context's"

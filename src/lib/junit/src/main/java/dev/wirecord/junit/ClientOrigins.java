@@ -25,9 +25,20 @@ final class ClientOrigins {
 
     private static final String CLIENT_PACKAGE = "org.apache.kafka.clients.";
     private static final String CALLED_BY = "<";
+    private static final String THROUGH_FRAMEWORK = CALLED_BY + "framework";
 
-    /** The stack above the constructor, by client id. */
-    private static final Map<String, List<StackFrame>> STACKS = new ConcurrentHashMap<>();
+    /** Factories and templates. Listener containers and contexts are absent, because their clients are the application's. */
+    private static final List<String> FACTORY_PACKAGES = List.of(
+            "org.springframework.kafka.core.",
+            "org.springframework.kafka.test.",
+            "io.vertx.kafka.",
+            "io.smallrye.reactive.messaging.kafka.companion.");
+
+    /** When a client was created, and the stack above its constructor. */
+    private record Origin(long nanos, List<StackFrame> stack) {}
+
+    /** By client id. */
+    private static final Map<String, Origin> ORIGINS = new ConcurrentHashMap<>();
 
     static {
         try {
@@ -40,8 +51,9 @@ final class ClientOrigins {
     }
 
     private final @Nullable CodeSource testCode;
+    private final long startNanos = System.nanoTime();
 
-    /** Creates a view for a test. Clients that were created before the first view are unknown. */
+    /** Creates a view for one run of a test. Clients that were created before the first view are unknown. */
     ClientOrigins(Class<?> testClass) {
         testCode = testClass.getProtectionDomain().getCodeSource();
     }
@@ -57,16 +69,19 @@ final class ClientOrigins {
         }
         String clientId = id.startsWith("\"") ? ObjectName.unquote(id) : id;
         if (event.getType().equals(MBeanServerNotification.REGISTRATION_NOTIFICATION)) {
-            STACKS.put(
+            ORIGINS.put(
                     clientId,
-                    StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                            .walk(frames -> frames.dropWhile(frame -> !isInClient(frame))
-                                    .dropWhile(ClientOrigins::isInClient)
-                                    // How JUnit was called differs between a build and a rerun.
-                                    .takeWhile(frame -> !frame.getClassName().startsWith("org.junit.platform."))
-                                    .toList()));
+                    new Origin(
+                            System.nanoTime(),
+                            StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                                    .walk(frames -> frames.dropWhile(frame -> !isInClient(frame))
+                                            .dropWhile(ClientOrigins::isInClient)
+                                            // How JUnit was called differs between a build and a rerun.
+                                            .takeWhile(frame ->
+                                                    !frame.getClassName().startsWith("org.junit.platform."))
+                                            .toList())));
         } else {
-            STACKS.remove(clientId);
+            ORIGINS.remove(clientId);
         }
     }
 
@@ -76,19 +91,47 @@ final class ClientOrigins {
 
     /** Returns whether the origin of a client is known. */
     boolean isKnown(String clientId) {
-        return STACKS.containsKey(clientId);
+        return ORIGINS.containsKey(clientId);
     }
 
-    /** Returns the place where test code has called the constructor of a client, which is the same in every run. */
+    /**
+     * Returns the place where test code has created a client, which is the same in every run. A client that a framework created
+     * before this run has none: the application may share it, as it does the producer of a context's KafkaTemplate.
+     */
     Optional<String> placeInTest(String clientId) {
-        List<StackFrame> stack = STACKS.getOrDefault(clientId, List.of());
-        if (stack.isEmpty() || !isInTest(stack.get(0))) {
-            return Optional.empty();
-        }
-        return Optional.of(stack.stream()
+        Origin origin = ORIGINS.get(clientId);
+        return origin == null
+                ? Optional.empty()
+                : place(origin.stack()).filter(place -> !isThroughFramework(place) || isFromThisRun(clientId));
+    }
+
+    /** Returns whether a client is known to have been created during this run. */
+    boolean isFromThisRun(String clientId) {
+        Origin origin = ORIGINS.get(clientId);
+        return origin != null && origin.nanos() - startNanos >= 0;
+    }
+
+    private Optional<String> place(List<StackFrame> stack) {
+        boolean usesFramework = !stack.isEmpty() && !isInTest(stack.get(0)) && isInFactory(stack.get(0));
+        return stack.stream()
+                .dropWhile(frame -> usesFramework
+                        && !isInTest(frame)
+                        && (isInFactory(frame) || frame.getClassName().startsWith("java.")))
+                .findFirst()
                 .filter(this::isInTest)
-                .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
-                .collect(Collectors.joining(CALLED_BY)));
+                .map(caller -> stack.stream()
+                        .filter(this::isInTest)
+                        .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
+                        .collect(Collectors.joining(CALLED_BY, "", usesFramework ? THROUGH_FRAMEWORK : "")));
+    }
+
+    private static boolean isInFactory(StackFrame frame) {
+        return FACTORY_PACKAGES.stream().anyMatch(frame.getClassName()::startsWith);
+    }
+
+    /** Returns whether the test code at a place calls a factory or template, and not the client's constructor. */
+    static boolean isThroughFramework(String place) {
+        return place.endsWith(THROUGH_FRAMEWORK);
     }
 
     /** Returns the classes and lines that call the constructors, for a message. */

@@ -3,8 +3,10 @@ package dev.wirecord.junit;
 import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.internal.probe.MockProbe;
 import dev.wirecord.net.internal.probe.ObservedResponse;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -65,11 +67,26 @@ final class ClientRoles {
 
     /** Returns the {@linkplain ClientOrigins#placeInTest places} at which the test's own clients are created. */
     synchronized Set<String> testClients() {
-        return byPlace.entrySet().stream()
-                .filter(client -> hasApplication
-                        && application.read().containsAll(client.getValue().written())
-                        && application.written().containsAll(client.getValue().read()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toUnmodifiableSet());
+        return byPlace.keySet().stream().filter(this::isTestClient).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private boolean isTestClient(String place) {
+        List<Role> counterparts = new ArrayList<>(hasApplication ? List.of(application) : List.of());
+        if (!ClientOrigins.isThroughFramework(place)) {
+            // An application among the test classes can use a framework's factory too.
+            byPlace.forEach((other, role) -> {
+                if (ClientOrigins.isThroughFramework(other)) {
+                    counterparts.add(role);
+                }
+            });
+        }
+        Role client = Objects.requireNonNull(byPlace.get(place));
+        return !counterparts.isEmpty()
+                && client.written().stream()
+                        .allMatch(topic -> counterparts.stream()
+                                .anyMatch(other -> other.read().contains(topic)))
+                && client.read().stream()
+                        .allMatch(topic -> counterparts.stream()
+                                .anyMatch(other -> other.written().contains(topic)));
     }
 }

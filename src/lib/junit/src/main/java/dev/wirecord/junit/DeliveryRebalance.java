@@ -5,10 +5,8 @@ import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.ShareFetchRequest;
 import dev.wirecord.net.rule.Rules;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +25,14 @@ final class DeliveryRebalance implements Injection {
     private record Fenced(GroupDelivery delivery, String clientId, long nanos) {}
 
     private final Fault fault;
-    private final Set<GroupDelivery> deliveries = new HashSet<>();
+    private final FirstDeliveries deliveries;
     private volatile @Nullable Fenced fenced;
     private volatile boolean isReleased;
     private volatile boolean hasHitOtherTopic;
 
     DeliveryRebalance(Fault fault) {
         this.fault = fault;
+        this.deliveries = new FirstDeliveries(fault);
     }
 
     @Override
@@ -56,23 +55,18 @@ final class DeliveryRebalance implements Injection {
         if (response instanceof FetchResponse && isHeld(mock, clientId)) {
             return withhold(mock, response);
         }
-        if (fenced != null || mock.isTestClient(clientId)) {
+        FirstDeliveries.Hit hit = deliveries.find(mock, response, clientId).orElse(null);
+        if (hit == null) {
             return response;
         }
-        for (Delivery delivery : Delivery.in(response, mock.probe())) {
-            Optional<GroupDelivery> group = GroupDelivery.of(clientId, delivery.partition(), mock.probe());
-            if (group.isPresent() && deliveries.add(group.get()) && deliveries.size() == fault.call()) {
-                if (response instanceof FetchResponse) {
-                    // A group in production has committed before. Otherwise auto.offset.reset=latest would skip the
-                    // records.
-                    mock.probe().commitIfAbsent(group.get().groupId(), delivery.partition(), delivery.start());
-                }
-                return fence(mock, group.get(), clientId, delivery)
-                        ? FirstRecord.keep(response, delivery.partition()::equals, mock.probe())
-                        : response;
-            }
+        Delivery delivery = hit.delivery();
+        if (response instanceof FetchResponse) {
+            // A group in production has committed before. Otherwise auto.offset.reset=latest would skip the records.
+            mock.probe().commitIfAbsent(hit.group().groupId(), delivery.partition(), delivery.start());
         }
-        return response;
+        return fence(mock, hit.group(), clientId, delivery)
+                ? FirstRecord.keep(response, delivery.partition()::equals, mock.probe())
+                : response;
     }
 
     private boolean fence(SweptMock mock, GroupDelivery group, String clientId, Delivery delivery) {
@@ -116,6 +110,12 @@ final class DeliveryRebalance implements Injection {
     @Override
     public boolean hasHitOtherTopic() {
         return hasHitOtherTopic;
+    }
+
+    @Override
+    public Set<String> hitClients() {
+        Fenced member = fenced;
+        return member == null ? Set.of() : Set.of(member.clientId());
     }
 
     @Override

@@ -18,6 +18,8 @@ enum FaultKind {
     REBALANCE_AT_COMMIT("rebalance"),
     /** The group coordinator removes a member that has just got its first record. */
     REBALANCE_AFTER_DELIVERY("rebalance after delivery"),
+    /** Another member joins the group, takes the partitions of a member that has just got records, and leaves. */
+    ROLLING_DEPLOYMENT("rolling deployment"),
     /** The broker handles this request and the following ones for a period, and no response arrives. */
     RESPONSE_OUTAGE("outage of responses"),
     /** The partition gets another leader just before the request. */
@@ -43,8 +45,10 @@ enum FaultKind {
 
     /** Returns whether a sweep injects this kind. */
     boolean isEnabled(FaultSweep sweep) {
-        boolean isStrictOnly =
-                this == UNREPLICATED_WRITE || this == REBALANCE_AT_COMMIT || this == REBALANCE_AFTER_DELIVERY;
+        boolean isStrictOnly = this == UNREPLICATED_WRITE
+                || this == REBALANCE_AT_COMMIT
+                || this == REBALANCE_AFTER_DELIVERY
+                || this == ROLLING_DEPLOYMENT;
         return sweep.strict() || (!isStrictOnly && (!isFatal() || sweep.fatalErrors()));
     }
 

@@ -7,6 +7,8 @@ import dev.wirecord.net.rule.Rule;
 import dev.wirecord.net.rule.Rules;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,8 @@ final class FaultRule implements Injection {
     private final AtomicInteger skipped = new AtomicInteger();
 
     private final AtomicInteger counted = new AtomicInteger();
+    private final Set<String> hitClients = ConcurrentHashMap.newKeySet();
+    private volatile long firstHitNanos;
 
     FaultRule(Fault fault, Duration outage) {
         this.fault = fault;
@@ -45,12 +49,18 @@ final class FaultRule implements Injection {
     }
 
     @Override
+    public Set<String> hitClients() {
+        return hitClients;
+    }
+
+    @Override
     public void install(SweptMock mock) {
         isShared = mock.isShared();
         Rules faults = mock.probe().faults();
         Rule<?, Object> rule = faults.on(fault.selector().type(), Object.class)
                 .where(fault.selector()::matches)
-                .whereWithContext((request, context) -> count(mock.isTestClient(context.clientId())))
+                .whereWithContext(
+                        (request, context) -> count(context.clientId(), mock.isTestClient(context.clientId())))
                 .onCall(fault.call());
         if (fault.kind().isOutage()) {
             rule.during(outage);
@@ -71,9 +81,17 @@ final class FaultRule implements Injection {
         }
     }
 
-    private boolean count(boolean isTestClient) {
+    private boolean count(String clientId, boolean isTestClient) {
         if (counted.get() < fault.call()) {
             (isTestClient ? skipped : counted).incrementAndGet();
+            if (!isTestClient && counted.get() == fault.call()) {
+                firstHitNanos = System.nanoTime();
+                hitClients.add(clientId);
+            }
+        } else if (!isTestClient
+                && fault.kind().isOutage()
+                && Duration.ofNanos(System.nanoTime() - firstHitNanos).compareTo(outage) < 0) {
+            hitClients.add(clientId);
         }
         return !isTestClient;
     }

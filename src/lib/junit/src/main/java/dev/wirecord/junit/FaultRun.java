@@ -22,9 +22,12 @@ final class FaultRun extends SweepRun
     FaultRun(Fault fault, FaultSweep sweep, Baseline baseline, Summary summary) {
         super(sweep);
         this.fault = fault;
-        this.injection = fault.kind() == FaultKind.REBALANCE_AFTER_DELIVERY
-                ? new DeliveryRebalance(fault)
-                : new FaultRule(fault, Duration.ofMillis(sweep.outageMillis()));
+        Duration outage = Duration.ofMillis(sweep.outageMillis());
+        this.injection = switch (fault.kind()) {
+            case REBALANCE_AFTER_DELIVERY -> new DeliveryRebalance(fault);
+            case ROLLING_DEPLOYMENT -> new RollingDeployment(fault, outage.dividedBy(2));
+            default -> new FaultRule(fault, outage);
+        };
         this.baseline = baseline;
         this.summary = summary;
     }
@@ -59,7 +62,7 @@ final class FaultRun extends SweepRun
         }
         SweptMock swept = mock().orElseThrow();
         swept.strict().ifPresent(checks -> checks.duplicates().onTestEnd());
-        isLate = !injection.hasFired()
+        isLate = !injection.hasTakenEffect()
                 || (fault.kind().redelivers()
                         && swept.strict()
                                 .filter(checks -> !checks.consumption().hasRedelivery())
@@ -94,6 +97,7 @@ final class FaultRun extends SweepRun
 
     @Override
     void onEnd(ExtensionContext context) {
+        injection.stop();
         if (context.getExecutionException().isPresent()) {
             return;
         }
@@ -157,6 +161,11 @@ final class FaultRun extends SweepRun
             text.append("The sweep made the test wait for the clients. Outside a sweep, wait for their last effect,")
                     .append(" as with awaitCommitted.\n");
         }
+        mock().flatMap(SweptMock::strict)
+                .flatMap(checks -> checks.describePossibleTestClient(injection.hitClients()))
+                .ifPresent(client -> text.append("The fault hit a client that may be the test's own, ")
+                        .append(client)
+                        .append(". If it is, list its client.id in @FaultSweep(testClients = ...).\n"));
         return text + injection.reproduction();
     }
 

@@ -52,7 +52,7 @@ public @interface FaultSweep {
 
     /**
      * Returns whether the sweep uses every fault and check, including those of later releases, which can fail a test that passes
-     * today. It implies {@link #fatalErrors}, adds rebalances and the loss of an {@code acks=1} record, and fails if a group stalls
+     * today. It implies {@link #fatalErrors}, adds rebalances, rolling deployments and the loss of an {@code acks=1} record, and fails if a group stalls
      * or the assertions cannot have seen a duplicate write. Clients with which the test only feeds or observes the application get
      * no faults.
      *
@@ -66,11 +66,18 @@ public @interface FaultSweep {
      * <p>A duplicate is missed if the test got a record but not its duplicate, in a topic that had no equal records in
      * the clean run. The check passes if any run saw a duplicate in that topic and passed.
      *
-     * <p>A client gets no faults if test code calls its constructor, other code creates clients too, and it only writes
-     * topics that those read, or reads topics that they write. This works for the Java clients in the test's JVM.
-     * Otherwise, add and read test data with {@link MockBroker#topic}.
+     * <p>A client gets no faults if test code creates it, other code creates clients too, and it only writes
+     * topics that those read, or reads topics that they write. The test may call the constructor, or use a factory or template
+     * of Spring Kafka, Vert.x or SmallRye's Kafka companion that creates a new client in every run. This works for the Java
+     * clients in the test's JVM. Name others in {@link #testClients}, or add and read test data with {@link MockBroker#topic}.
      */
     boolean strict() default false;
+
+    /**
+     * Returns the {@code client.id} of clients that get no faults, in addition to those that a strict sweep recognizes as the
+     * test's own. An id also matches with a numeric suffix, as Spring Kafka adds: {@code "feeder"} matches {@code feeder-1}.
+     */
+    String[] testClients() default {};
 
     /** Returns the maximum number of runs with a fault. Every pair of API and fault kind gets one for each topic before any gets another. */
     int maxRuns() default 50;
@@ -81,6 +88,8 @@ public @interface FaultSweep {
      *
      * <p>The producer requires {@code delivery.timeout.ms >= linger.ms + request.timeout.ms}. On a busy machine a short
      * client timeout can expire without a fault, so raise it together with this duration.
+     *
+     * <p>In a rolling deployment, the other member keeps the partitions for half of this duration.
      */
     long outageMillis() default 2000;
 

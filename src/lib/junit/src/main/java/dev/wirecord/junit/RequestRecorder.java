@@ -68,9 +68,14 @@ final class RequestRecorder {
             idleConsumers.remove(clientId);
             GroupDelivery.of(clientId, delivery.partition(), probe)
                     .filter(deliveries::add)
-                    .ifPresent(first -> calls.add(
-                            new Call(FaultTable.DELIVERY, deliveries.size(), first.topic(), false, false, false)));
+                    .ifPresent(first -> calls.add(new Call(
+                            FaultTable.DELIVERY, deliveries.size(), first.topic(), false, false, canBeJoined(first))));
         }
+    }
+
+    private boolean canBeJoined(GroupDelivery delivery) {
+        return probe.groups().stream()
+                .anyMatch(group -> group.id().equals(delivery.groupId()) && RollingDeployment.appliesTo(group));
     }
 
     private Consumer<ObservedResponse> record(Object request, RequestContext context) {
@@ -214,7 +219,7 @@ final class RequestRecorder {
     private static boolean applies(FaultKind kind, Call call) {
         return switch (kind) {
             case FENCED_MEMBER -> call.hasMember();
-            case REBALANCE_AT_COMMIT -> call.canMeetRebalance();
+            case REBALANCE_AT_COMMIT, ROLLING_DEPLOYMENT -> call.canMeetRebalance();
             default -> true;
         };
     }

@@ -4,6 +4,7 @@ import dev.wirecord.net.MockBroker;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
@@ -77,14 +78,21 @@ final class SharedMocks {
     static Optional<MockBroker> inFields(ExtensionContext context) {
         return only(
                 context.getRequiredTestInstances().getAllInstances().stream()
-                        .flatMap(instance -> ReflectionSupport.findFields(
-                                        instance.getClass(),
-                                        field -> field.getType() == MockBroker.class,
-                                        HierarchyTraversalMode.TOP_DOWN)
-                                .stream()
+                        .flatMap(instance -> mockFields(instance).stream()
                                 .flatMap(field ->
                                         ReflectionSupport.tryToReadFieldValue(field, instance).toOptional().stream())),
                 "fields");
+    }
+
+    /** Returns whether the test instance or an enclosing instance declares a field for a mock. */
+    static boolean hasField(ExtensionContext context) {
+        return context.getRequiredTestInstances().getAllInstances().stream()
+                .anyMatch(instance -> !mockFields(instance).isEmpty());
+    }
+
+    private static List<Field> mockFields(Object instance) {
+        return ReflectionSupport.findFields(
+                instance.getClass(), field -> field.getType() == MockBroker.class, HierarchyTraversalMode.TOP_DOWN);
     }
 
     private static Optional<MockBroker> only(Stream<?> values, String place) {

@@ -1,15 +1,20 @@
 package dev.wirecord.junit;
 
 import dev.wirecord.junit.Expectations.Progress;
+import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.internal.probe.MockProbe;
 import dev.wirecord.net.internal.probe.ObservedResponse;
 import dev.wirecord.net.internal.probe.TopicPartition;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The observations and checks that a strict sweep adds to one run. Thread-safe. */
 final class StrictChecks {
@@ -25,13 +30,21 @@ final class StrictChecks {
     private final ClientRoles roles;
     private final DuplicateCheck duplicates;
     private final Set<String> testClientIds = ConcurrentHashMap.newKeySet();
+    private final Set<String> usedPlaces = ConcurrentHashMap.newKeySet();
+    private final Predicate<String> isNamed;
+
+    /** Descriptions by client id. */
+    private final Map<String, String> possibleTestClients = new ConcurrentHashMap<>();
 
     /**
      * Creates the checks of a run.
      *
+     * @param isNamed whether the test names a client id as its own
      * @param maxWait the limit of a wait for the clients, which grows with the quiet period of a slow application
      */
-    StrictChecks(MockProbe probe, Class<?> testClass, Expectations expected, Duration maxWait) {
+    StrictChecks(
+            MockProbe probe, Class<?> testClass, Predicate<String> isNamed, Expectations expected, Duration maxWait) {
+        this.isNamed = isNamed;
         this.probe = probe;
         this.origins = new ClientOrigins(testClass);
         this.expected = expected;
@@ -51,20 +64,48 @@ final class StrictChecks {
 
     /** Notes a request, and returns the listener for its response. */
     Consumer<ObservedResponse> onRequest(Object request, String clientId) {
+        if (isNamed.test(clientId)) {
+            return consumption.onRequest(request, clientId);
+        }
         // The origin of a client is forgotten when it closes.
-        if (origins.placeInTest(clientId)
-                .filter(expected.identities().testClients()::contains)
-                .isPresent()) {
+        Optional<String> place =
+                origins.placeInTest(clientId).filter(expected.identities().testClients()::contains);
+        if (place.isPresent()) {
             testClientIds.add(clientId);
+            usedPlaces.add(place.get());
         } else if (origins.isKnown(clientId)) {
             testClientIds.remove(clientId);
+        }
+        Optional<String> created = origins.placeInTest(clientId);
+        if (created.isPresent()) {
+            possibleTestClients.put(clientId, "created at " + ClientOrigins.describe(Set.of(created.get())));
+        } else if (request instanceof ProduceRequest && !origins.isFromThisRun(clientId)) {
+            // The test may use a producer that outlives its runs, such as that of a context's KafkaTemplate.
+            possibleTestClients.putIfAbsent(clientId, "with the id \"" + clientId + "\"");
         }
         return roles.onRequest(request, clientId).andThen(consumption.onRequest(request, clientId));
     }
 
     /** Returns whether a client that has sent a request is the test's own, and gets no faults. */
     boolean isTestClient(String clientId) {
-        return testClientIds.contains(clientId);
+        return isNamed.test(clientId) || testClientIds.contains(clientId);
+    }
+
+    /** Describes one of some clients that gets faults although it may be the test's own. */
+    Optional<String> describePossibleTestClient(Set<String> clientIds) {
+        return clientIds.stream()
+                .flatMap(id -> Stream.ofNullable(possibleTestClients.get(id)))
+                .sorted()
+                .findFirst();
+    }
+
+    /** Returns the identities of the warm-up run, without the clients that a framework has not created again in this run. */
+    Identities confirmedIdentities() {
+        return new Identities(
+                expected.identities().testClients().stream()
+                        .filter(place -> !ClientOrigins.isThroughFramework(place) || usedPlaces.contains(place))
+                        .collect(Collectors.toUnmodifiableSet()),
+                expected.identities().topics());
     }
 
     /** Waits for the fetches that the consumers of a shared mock began before this run, whose responses it would miss. */

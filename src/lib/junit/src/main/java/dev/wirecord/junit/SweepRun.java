@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
 abstract class SweepRun
         implements TestTemplateInvocationContext,
                 BeforeEachCallback,
+                BeforeTestExecutionCallback,
                 InvocationInterceptor,
                 AfterEachCallback,
                 TestWatcher {
@@ -54,13 +56,27 @@ abstract class SweepRun
         if (usesInjectedMock) {
             InjectedMock.of(context).onStart(kafka -> attach(kafka, false, context));
         }
+        attachToField(context);
+    }
+
+    @Override
+    public final void beforeTestExecution(ExtensionContext context) {
+        attachToField(context);
+    }
+
+    /** Attaches without the interceptors below, which an extension that calls the methods itself skips, as that of Quarkus does. */
+    private void attachToField(ExtensionContext context) {
+        // A parameter takes precedence over the fields, and only an interceptor sees its value.
+        if (!List.of(context.getRequiredTestMethod().getParameterTypes()).contains(MockBroker.class)) {
+            attachToSharedMock(List.of(), context);
+        }
     }
 
     @Override
     public final void interceptBeforeEachMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        attachToSharedMock(method, context);
+        attachToSharedMock(method.getArguments(), context);
         invocation.proceed();
     }
 
@@ -68,14 +84,14 @@ abstract class SweepRun
     public final void interceptTestTemplateMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        attachToSharedMock(method, context);
+        attachToSharedMock(method.getArguments(), context);
         invocation.proceed();
     }
 
     /** Looks before each method, because a {@code @BeforeEach} method can set the field. */
-    private void attachToSharedMock(ReflectiveInvocationContext<Method> method, ExtensionContext context) {
+    private void attachToSharedMock(List<?> arguments, ExtensionContext context) {
         if (!usesInjectedMock) {
-            SharedMocks.inArguments(method.getArguments())
+            SharedMocks.inArguments(arguments)
                     .or(() -> SharedMocks.inFields(context))
                     .filter(kafka ->
                             mock().map(SweptMock::kafka).filter(kafka::equals).isEmpty())

@@ -7,9 +7,13 @@ import dev.wirecord.net.internal.probe.MockProbes;
 import dev.wirecord.net.internal.probe.ObservedResponse;
 import dev.wirecord.net.rule.RequestContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A mock for the duration of one run. It makes the test wait for the clients whenever it reads the mock. Thread-safe. */
@@ -19,6 +23,7 @@ final class SweptMock implements MockObserver {
     private final boolean isShared;
     private final MockProbe probe;
     private final ClientActivity activity;
+    private final Predicate<String> isNamed;
     private final Optional<StrictChecks> strict;
     private final AtomicReference<Runnable> atFirstVerify = new AtomicReference<>(() -> {});
 
@@ -39,8 +44,13 @@ final class SweptMock implements MockObserver {
         this.isShared = isShared;
         this.probe = MockProbes.of(kafka);
         this.activity = new ClientActivity(probe, Duration.ofMillis(sweep.quietMillis()), baseline);
+        List<Pattern> names = Stream.of(sweep.testClients())
+                .map(id -> Pattern.compile(Pattern.quote(id) + "(-\\d+)?"))
+                .toList();
+        this.isNamed = clientId ->
+                names.stream().anyMatch(name -> name.matcher(clientId).matches());
         this.strict = sweep.strict()
-                ? Optional.of(new StrictChecks(probe, testClass, baseline.expectations(), activity.maxWait()))
+                ? Optional.of(new StrictChecks(probe, testClass, isNamed, baseline.expectations(), activity.maxWait()))
                 : Optional.empty();
         this.remainingWait = baseline.becomesQuiet() ? activity.maxWait() : Duration.ZERO;
     }
@@ -68,7 +78,7 @@ final class SweptMock implements MockObserver {
 
     /** Returns whether a client is the test's own, and gets no faults. */
     boolean isTestClient(String clientId) {
-        return strict.filter(checks -> checks.isTestClient(clientId)).isPresent();
+        return strict.map(checks -> checks.isTestClient(clientId)).orElseGet(() -> isNamed.test(clientId));
     }
 
     /** Sets the action that the first call of {@code verify} runs, once the clients are quiet. */

@@ -83,6 +83,11 @@ class ClientActivityTest {
         }
 
         @Override
+        public Optional<JoinedMember> joinGroup(String groupId, String clientId) {
+            return Optional.empty();
+        }
+
+        @Override
         public void commitIfAbsent(String groupId, TopicPartition partition, long offset) {}
     }
 

@@ -180,8 +180,11 @@ class InjectedFaultsTest {
     void eachFaultReachesTheClientAsItsNameSays() {
         Sweep runs = sweep.method("failsOnAnyFault");
         assertEquals(List.of("warm-up run", "clean run"), runs.names(Status.SUCCESSFUL), runs::toString);
-        Set<FaultKind> strictOnly =
-                Set.of(FaultKind.UNREPLICATED_WRITE, FaultKind.REBALANCE_AT_COMMIT, FaultKind.REBALANCE_AFTER_DELIVERY);
+        Set<FaultKind> strictOnly = Set.of(
+                FaultKind.UNREPLICATED_WRITE,
+                FaultKind.REBALANCE_AT_COMMIT,
+                FaultKind.REBALANCE_AFTER_DELIVERY,
+                FaultKind.ROLLING_DEPLOYMENT);
         for (FaultKind kind : FaultKind.values()) {
             // Fatal errors and the faults of a strict sweep are off by default.
             assertEquals(
