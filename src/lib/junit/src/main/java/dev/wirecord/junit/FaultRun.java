@@ -25,7 +25,7 @@ final class FaultRun extends SweepRun
         Duration outage = Duration.ofMillis(sweep.outageMillis());
         this.injection = switch (fault.kind()) {
             case REBALANCE_AFTER_DELIVERY -> new DeliveryRebalance(fault);
-            case ROLLING_DEPLOYMENT -> new RollingDeployment(fault, outage.dividedBy(2));
+            case ROLLING_DEPLOYMENT -> new RollingDeployment(fault, outage);
             default -> new FaultRule(fault, outage);
         };
         this.baseline = baseline;

@@ -33,7 +33,7 @@ final class RollingDeployment implements Injection {
     private static final Duration POLL_TIME = Duration.ofMillis(100);
 
     private final Fault fault;
-    private final Duration stay;
+    private final Duration outage;
     private final FirstDeliveries deliveries;
 
     /** The first fetch offsets, by client id. */
@@ -51,11 +51,11 @@ final class RollingDeployment implements Injection {
     /**
      * Creates the fault.
      *
-     * @param stay how long the other member keeps the partitions
+     * @param outage limits the delay of the first records, because a test that is swept already tolerates that much
      */
-    RollingDeployment(Fault fault, Duration stay) {
+    RollingDeployment(Fault fault, Duration outage) {
         this.fault = fault;
-        this.stay = stay;
+        this.outage = outage;
         this.deliveries = new FirstDeliveries(fault);
     }
 
@@ -71,7 +71,7 @@ final class RollingDeployment implements Injection {
             for (Class<?> api : List.of(FetchRequest.class, ShareFetchRequest.class)) {
                 faults.on(api, Object.class).changeWithContext((request, response, context) -> {
                     if (startsAt(mock, request, response, context.clientId())) {
-                        Poller.await(() -> isDelivered, STEP_TIMEOUT.multipliedBy(2));
+                        Poller.await(() -> isDelivered, outage.plus(STEP_TIMEOUT));
                     }
                     return response;
                 });
@@ -123,7 +123,7 @@ final class RollingDeployment implements Injection {
     private void joinAndLeave(SweptMock mock, String groupId, String clientId) {
         MockProbe.JoinedMember joined;
         try {
-            await(mock, () -> hasHeartbeat, STEP_TIMEOUT);
+            await(mock, () -> hasHeartbeat, outage);
             isDelivered = true;
             await(mock, () -> false, POLL_TIME);
             joined = Thread.currentThread().isInterrupted()
@@ -138,7 +138,7 @@ final class RollingDeployment implements Injection {
         }
         try {
             hasRevoked = await(mock, joined::hasPartitions, STEP_TIMEOUT);
-            await(mock, () -> !hasRevoked, stay);
+            await(mock, () -> !hasRevoked, outage.dividedBy(2));
         } finally {
             joined.leave();
         }
