@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @WithTestResource(MockKafka.class)
 class MigrationTest {
 
-    MockBroker kafka;
+    static MockBroker kafka;
 
     @Inject
     ObjectMapper mapper;
