@@ -38,7 +38,8 @@ class AnnotationExamplesTest {
     void generatesACodecWithoutDiagnostics(String example, @TempDir Path directory) throws IOException {
         Path source = Files.writeString(directory.resolve("Example.java"), IMPORTS + "class Example {" + example + "}");
 
-        Compilation compilation = Compilation.of(List.of(source), directory, List.of());
+        Compilation compilation = Compilation.of(
+                List.of(source), directory, List.of("-Awirecord.lock=" + directory.resolve("wire.lock")));
 
         assertEquals(List.of(), compilation.messages());
         assertTrue(compilation.succeeded());
