@@ -39,7 +39,8 @@ class AdapterHintsTest {
         Compilation compilation = Compilations.compile(
                 Sources.source("org.example.Order", declaration.formatted("tools.jackson.databind.JsonNode")),
                 JavaFileObjects.forSourceString(
-                        "tools.jackson.databind.JsonNode", "package tools.jackson.databind; public abstract class JsonNode {}"),
+                        "tools.jackson.databind.JsonNode",
+                        "package tools.jackson.databind; public abstract class JsonNode {}"),
                 JavaFileObjects.forSourceString(
                         "dev.wirecord.json.AsJson", "package dev.wirecord.json; public class AsJson {}"));
         assertThat(compilation).hadErrorCount(1);
