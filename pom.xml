@@ -502,6 +502,10 @@
             <!-- Most tests keep one core busy, or wait for a broker. -->
             <forkCount>2</forkCount>
             <argLine>${test.jvm}</argLine>
+            <!-- Some tests create files with non-ASCII names, which a JVM cannot do in the POSIX locale of a new user or a container. -->
+            <environmentVariables>
+              <LANG>C.UTF-8</LANG>
+            </environmentVariables>
             <systemPropertyVariables>
               <wirecord.root>${maven.multiModuleProjectDirectory}</wirecord.root>
               <test.seeds.percent>${test.seeds.percent}</test.seeds.percent>
