@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The ports of brokers 1 to 3 behind a proxy that starts while some of them are down. */
 class ProxyPortsTest {
@@ -34,10 +34,10 @@ class ProxyPortsTest {
 
     /** Kafka 3.9 lists no fenced brokers, so there the replicas must show them. */
     @ParameterizedTest
-    @ValueSource(strings = {"3.9", "4.4"})
-    void aBrokerThatIsDownKeepsItsPort(String release) throws Exception {
+    @CsvSource({"3.9, true", "4.4, true", "4.4, false"})
+    void aBrokerThatIsDownKeepsItsPort(String release, boolean hasTopic) throws Exception {
         try (MockBroker kafka = cluster().release(release).start()) {
-            if (release.equals("3.9")) {
+            if (hasTopic) {
                 kafka.topic("orders").create(3);
             }
             kafka.stopBroker(1);
@@ -48,6 +48,18 @@ class ProxyPortsTest {
                 assertEquals(Map.of(1, port + 1, 2, port + 2, 3, port + 3), ports(KafkaConnection.to(proxy.address())));
                 assertEquals(
                         3, ports(KafkaConnection.to(proxy.broker(1).address())).size());
+            }
+        }
+    }
+
+    @Test
+    void aDecommissionedBrokerThatIsStillRegisteredTakesNoPort() throws Exception {
+        try (MockBroker kafka =
+                cluster().config("default.replication.factor", "2").start()) {
+            kafka.stopBroker(1);
+            kafka.topic("orders").create(3);
+            try (KafkaProxy proxy = onFixedPort(kafka).start()) {
+                assertEquals(Map.of(2, port + 1, 3, port + 2), ports(KafkaConnection.to(proxy.address())));
             }
         }
     }

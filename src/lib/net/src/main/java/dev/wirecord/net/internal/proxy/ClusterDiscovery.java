@@ -8,6 +8,7 @@ import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.DescribeClusterRequest;
 import dev.wirecord.kafka.DescribeClusterRequestBuilder;
+import dev.wirecord.kafka.DescribeClusterResponse.DescribeClusterBroker;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataResponse;
@@ -95,36 +96,45 @@ final class ClusterDiscovery {
         boolean listsFenced = offer.apiKeys().stream()
                 .anyMatch(api ->
                         api.apiKey() == ApiKeys.DESCRIBE_CLUSTER && api.maxVersion() >= DESCRIBE_CLUSTER_VERSION);
-        // In an older cluster, only the replica lists of all topics show a broker that is down.
-        MetadataRequest request = new MetadataRequestBuilder()
-                .topics(listsFenced ? List.of() : null)
-                .build();
+        List<DescribeClusterBroker> registered = listsFenced ? registeredBrokers(broker) : List.of();
+        // All topics can be megabytes, so they are listed only if a broker may be down.
+        boolean areAllUp = !registered.isEmpty() && registered.stream().noneMatch(DescribeClusterBroker::isFenced);
+        MetadataRequest request =
+                new MetadataRequestBuilder().topics(areAllUp ? List.of() : null).build();
         int version = Catalog.REGISTRY
                 .negotiate(offer.apiKeys().stream()
                         .map(api -> new ApiVersionRange(api.apiKey(), api.minVersion(), api.maxVersion()))
                         .toList())
                 .bestFor(request);
-        MetadataResponse metadata = broker.call(request, version, TIMEOUT);
+        openPorts(registered, broker.call(request, version, TIMEOUT));
+    }
 
-        List<BrokerAddress> brokers = new ArrayList<>(listsFenced ? registeredBrokers(broker) : List.of());
-        // Last, so that these addresses replace the others.
-        metadata.brokers().forEach(each -> brokers.add(new BrokerAddress(each.nodeId(), each.host(), each.port())));
+    private void openPorts(List<DescribeClusterBroker> registered, MetadataResponse metadata) {
         Set<Integer> replicas = new HashSet<>();
         metadata.topics()
                 .forEach(topic -> topic.partitions().forEach(partition -> replicas.addAll(partition.replicaNodes())));
         replicas.removeIf(id -> id < 0);
+
+        List<BrokerAddress> brokers = new ArrayList<>();
+        for (DescribeClusterBroker each : registered) {
+            // A decommissioned broker often stays registered. Unlike one that is down, it has no replicas.
+            if (replicas.isEmpty() || replicas.contains(each.brokerId())) {
+                brokers.add(new BrokerAddress(each.brokerId(), each.host(), each.port()));
+            }
+        }
+        // Last, so that these addresses replace the others.
+        metadata.brokers().forEach(each -> brokers.add(new BrokerAddress(each.nodeId(), each.host(), each.port())));
         cluster.addAll(brokers, replicas);
     }
 
     /** Returns no brokers after a failure, so that those of the Metadata response still get their ports. */
-    private static List<BrokerAddress> registeredBrokers(UpstreamConnection broker) {
+    private static List<DescribeClusterBroker> registeredBrokers(UpstreamConnection broker) {
         try {
             DescribeClusterRequest request = new DescribeClusterRequestBuilder()
                     .includeFencedBrokers(true)
                     .build();
-            return broker.call(request, DESCRIBE_CLUSTER_VERSION, TIMEOUT).brokers().stream()
-                    .map(each -> new BrokerAddress(each.brokerId(), each.host(), each.port()))
-                    .toList();
+            return List.copyOf(
+                    broker.call(request, DESCRIBE_CLUSTER_VERSION, TIMEOUT).brokers());
         } catch (IOException | KafkaCodecException e) {
             LOG.log(Level.DEBUG, "Cannot describe the cluster at start", e);
             return List.of();
