@@ -16,6 +16,8 @@ module dev.wirecord.net {
             dev.wirecord.netty;
     exports dev.wirecord.net.internal.probe to
             dev.wirecord.junit;
+    exports dev.wirecord.net.internal.relay to
+            dev.wirecord.netty;
     exports dev.wirecord.net.rule;
     exports dev.wirecord.net.sasl;
 }

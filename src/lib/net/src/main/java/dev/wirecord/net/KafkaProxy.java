@@ -49,14 +49,12 @@ public final class KafkaProxy implements ScriptedBroker {
             @Nullable IntUnaryOperator brokerPorts,
             @Nullable SSLContext clusterTls,
             @Nullable SaslLogin clusterSasl,
-            boolean passesSaslThrough,
             CodecRegistry registry,
             PipelineConfig pipeline,
             ReleaseCap release) {
         dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
-        server = new ProxyServer(
-                brokers, listener, brokerPorts, clusterTls, clusterSasl, passesSaslThrough, dispatcher, release);
+        server = new ProxyServer(brokers, listener, brokerPorts, clusterTls, clusterSasl, dispatcher, release);
     }
 
     /**

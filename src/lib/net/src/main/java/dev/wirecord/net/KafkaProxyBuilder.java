@@ -281,7 +281,6 @@ public final class KafkaProxyBuilder {
                 brokerPorts,
                 clusterTls,
                 clusterSasl,
-                passesSaslThrough,
                 registry == null ? CodecRegistry.load() : registry,
                 passesSaslThrough ? pipeline : pipeline.withSasl(this::addSasl),
                 release);

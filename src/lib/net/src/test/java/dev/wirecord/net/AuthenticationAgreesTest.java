@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ApiVersionsRequest;
+import dev.wirecord.kafka.ListGroupsRequest;
+import dev.wirecord.kafka.ListGroupsResponseBuilder;
 import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.oracle.broker.FreePort;
 import dev.wirecord.oracle.broker.KafkaBroker;
@@ -16,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -197,6 +201,22 @@ class AuthenticationAgreesTest {
         try (KafkaProxy proxy =
                 KafkaProxy.builder(listener("renewed")).clusterSasl(LOGIN).start()) {
             assertEquals("0 0 0 0", SaslScript.run(proxy.address(), "versions list 3100ms list+list"));
+        }
+    }
+
+    @Test
+    void aFilterServesOnlyTheClientsThatTheBrokerWouldServe() throws Exception {
+        Filter serves = Filter.of(
+                ListGroupsRequest.class,
+                (request, context, next) -> CompletableFuture.completedFuture(new ListGroupsResponseBuilder().build()));
+        try (KafkaProxy secured =
+                        KafkaProxy.builder(listener("unlimited")).filter(serves).start();
+                KafkaProxy plaintext = KafkaProxy.builder(broker.bootstrapServers())
+                        .filter(serves)
+                        .start()) {
+            assertEquals("0 closed", SaslScript.run(secured.address(), "versions list"));
+            assertEquals("0 0 0 0", SaslScript.run(secured.address(), "versions plain alice list"));
+            assertEquals("0 0", SaslScript.run(plaintext.address(), "versions list"));
         }
     }
 

@@ -3,15 +3,20 @@ package dev.wirecord.net;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.conversation.RequestId;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.ListGroupsRequest;
 import dev.wirecord.kafka.ListGroupsRequestBuilder;
 import dev.wirecord.kafka.ListGroupsResponseBuilder;
+import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.SaslHandshakeRequest;
+import dev.wirecord.kafka.UpdateFeaturesRequest;
 import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.oracle.broker.FreePort;
 import dev.wirecord.oracle.broker.SharedBroker;
@@ -58,18 +63,47 @@ class StalledBrokerTest {
 
             assertServed(first);
             assertServed(second);
-            assertEquals(1, network.exchanges().of(SaslHandshakeRequest.class).size());
+            assertEquals(2, probeRequests(network.exchanges()));
+        }
+    }
+
+    @Test
+    void aBrokerThatHasServedTheClientNeedsNoProbe() throws Exception {
+        try (MockBroker kafka = MockBroker.start();
+                KafkaProxy gateway = gateway(kafka.address())) {
+            kafka.on(SaslHandshakeRequest.class).fail(KafkaError.ILLEGAL_SASL_STATE);
+            try (KafkaConnection client = KafkaConnection.open(gateway.address())) {
+                client.send(new MetadataRequestBuilder().build()).get(60, TimeUnit.SECONDS);
+                kafka.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
+
+                assertServed(client);
+                assertEquals("ApiVersions (1), Metadata (1)", kafka.exchanges().toString());
+            }
+        }
+    }
+
+    @Test
+    void aMockWithSaslSeesOnlyTheClientsRequests() throws Exception {
+        try (MockBroker kafka = MockBroker.builder().sasl(USERS).start();
+                KafkaProxy gateway = gateway(kafka.address());
+                KafkaConnection client = KafkaConnection.to(gateway.address())
+                        .sasl(SaslLogin.plain("alice", "secret"))
+                        .open()) {
+            client.send(new MetadataRequestBuilder().build()).get(60, TimeUnit.SECONDS);
+
+            assertEquals(1, kafka.exchanges().of(ApiVersionsRequest.class).size());
+            assertEquals(1, kafka.exchanges().of(SaslHandshakeRequest.class).size());
         }
     }
 
     @Test
     void aSaslListenerIsProbedOnlyOnce() throws Exception {
-        try (MockBroker kafka = MockBroker.builder().sasl(USERS).start();
+        try (MockBroker kafka = startLikeKafka(MockBroker.builder().sasl(USERS));
                 KafkaProxy gateway = gateway(kafka.address())) {
             assertAnonymousClientIsDisconnected(gateway);
             assertAnonymousClientIsDisconnected(gateway);
 
-            assertEquals(1, kafka.exchanges().of(SaslHandshakeRequest.class).size());
+            assertEquals(2, probeRequests(kafka.exchanges()));
         }
     }
 
@@ -87,19 +121,26 @@ class StalledBrokerTest {
             stop(plaintext);
             assertEquals(List.of(), client.readUntilClosed());
 
-            try (MockBroker secured = broker.sasl(USERS).start()) {
+            try (MockBroker secured = startLikeKafka(broker.sasl(USERS))) {
                 assertAnonymousClientIsDisconnected(gateway);
-                assertEquals(
-                        1, secured.exchanges().of(SaslHandshakeRequest.class).size());
+                assertEquals(2, probeRequests(secured.exchanges()));
             }
         }
     }
 
-    /** Starts a mock that offers SaslHandshake without SASL, as Kafka does. */
+    /** Starts a mock that offers SaslHandshake and UpdateFeatures with or without SASL, as Kafka does. */
     private static MockBroker startLikeKafka(MockBrokerBuilder builder) {
         MockBroker kafka = builder.start();
         kafka.on(SaslHandshakeRequest.class).fail(KafkaError.ILLEGAL_SASL_STATE);
+        kafka.on(UpdateFeaturesRequest.class).fail(KafkaError.NOT_CONTROLLER);
         return kafka;
+    }
+
+    private static long probeRequests(Exchanges exchanges) {
+        // Neither the clients nor the session check use this id.
+        return exchanges.all().stream()
+                .filter(exchange -> exchange.id().equals(new RequestId(ApiKeys.API_VERSIONS, 0, 0)))
+                .count();
     }
 
     /** Closes a resource early, which javac rejects inside its try statement. */

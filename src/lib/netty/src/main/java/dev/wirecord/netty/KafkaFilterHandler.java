@@ -113,6 +113,10 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
         return session != null;
     }
 
+    boolean checksUpstreamSession() {
+        return chain.checksUpstreamSession();
+    }
+
     private FilterSession session() {
         return Objects.requireNonNull(session, "the handler is not in a pipeline");
     }

@@ -1,7 +1,8 @@
 package dev.wirecord.netty;
 
-import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.net.internal.limits.ThrottledLog;
+import dev.wirecord.net.internal.relay.SaslDetector;
+import dev.wirecord.net.internal.relay.SaslProbe;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -16,6 +17,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -48,17 +50,15 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
 
     private static final ThrottledLog LOG = new ThrottledLog(KafkaRelay.class, Duration.ofSeconds(1));
 
+    /** Static, because relays share nothing else. */
+    private static final SaslProbe SASL_PROBE = new SaslProbe();
+
     private final Bootstrap template;
     private final SocketAddress address;
+    private final SaslDetector sasl = new SaslDetector();
 
     private @Nullable ChannelFuture connection;
     private boolean closed;
-
-    /** The ApiVersions requests minus all responses. Negative once the broker has served another request. */
-    private long apiVersionsBalance;
-
-    private boolean hasForwardedSasl;
-    private volatile boolean isSaslDisabled;
 
     /** Creates a relay with a plaintext connection to the broker and Netty's default connect timeout of 30 seconds. */
     public KafkaRelay(SocketAddress broker) {
@@ -93,22 +93,15 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
         return SocketAddresses.toInet(address);
     }
 
-    /** Returns whether the broker has served a request without SASL. A SASL listener serves only ApiVersions that way. */
+    /** Returns whether the broker is known to serve this connection without SASL. */
     boolean isSaslDisabled() {
-        return isSaslDisabled;
+        return sasl.isSaslDisabled();
     }
 
     private void observeRequest(ByteBuf frame) {
-        boolean hasApiKey = frame.readableBytes() >= Integer.BYTES + Short.BYTES;
-        int apiKey = hasApiKey ? frame.getShort(frame.readerIndex() + Integer.BYTES) : -1;
-        apiVersionsBalance += apiKey == ApiKeys.API_VERSIONS ? 1 : 0;
-        hasForwardedSasl |= apiKey == ApiKeys.SASL_HANDSHAKE || apiKey == ApiKeys.SASL_AUTHENTICATE;
-    }
-
-    private void observeResponse() {
-        if (!isSaslDisabled && !hasForwardedSasl && --apiVersionsBalance < 0) {
-            isSaslDisabled = true;
-        }
+        boolean hasHeader = frame.readableBytes() >= 2 * Integer.BYTES;
+        int keyAndVersion = hasHeader ? frame.getInt(frame.readerIndex() + Integer.BYTES) : -1;
+        sasl.onRequest(keyAndVersion >> Short.SIZE, (short) keyAndVersion);
     }
 
     @Override
@@ -152,11 +145,21 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
         return filters != null && filters.isInstalled();
     }
 
-    private ChannelFuture connect(ChannelHandlerContext client) {
+    private Bootstrap bootstrap(ChannelHandlerContext client) {
         Bootstrap bootstrap = template.clone(client.channel().eventLoop());
-        if (bootstrap.config().channelFactory() == null) {
-            bootstrap.channel(client.channel().getClass());
-        }
+        return bootstrap.config().channelFactory() == null
+                ? bootstrap.channel(client.channel().getClass())
+                : bootstrap;
+    }
+
+    /** Returns false for a bootstrap with a handler, which may expect only the relay's connection, or lead elsewhere. */
+    private boolean mayProbe(ChannelHandlerContext client) {
+        KafkaFilterHandler filters = client.pipeline().get(KafkaFilterHandler.class);
+        return template.config().handler() == null && filters != null && filters.checksUpstreamSession();
+    }
+
+    private ChannelFuture connect(ChannelHandlerContext client) {
+        Bootstrap bootstrap = bootstrap(client);
         ChannelHandler custom = bootstrap.config().handler();
         bootstrap.handler(new ChannelInitializer<>() {
             @Override
@@ -260,23 +263,47 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
     private final class ResponseHandler extends ChannelInboundHandlerAdapter {
         private final ChannelHandlerContext client;
 
+        /** Completes when the SASL probe has ended. Null unless the client's events wait for that. */
+        private @Nullable Promise<Boolean> probed;
+
         ResponseHandler(ChannelHandlerContext client) {
             this.client = client;
         }
 
         @Override
         public void channelRead(ChannelHandlerContext broker, Object frame) {
-            if (isFiltered(client)) {
-                observeResponse();
-                var unused = client.write(frame);
+            if (frame instanceof ByteBuf bytes && sasl.onResponse(bytes::nioBuffer) && mayProbe(client)) {
+                probe(broker.channel());
+            }
+            afterProbe(() -> {
+                if (isFiltered(client)) {
+                    var unused = client.write(frame);
+                } else {
+                    ReferenceCountUtil.release(frame);
+                }
+            });
+        }
+
+        private void probe(Channel broker) {
+            Promise<Boolean> end = broker.eventLoop().newPromise();
+            probed = end;
+            end.addListener(done -> probed = null);
+            var unused = sasl.probe(SASL_PROBE, new ProbedBroker(bootstrap(client), broker))
+                    .thenRun(() -> end.setSuccess(true));
+        }
+
+        /** Keeps the order of events, because a promise calls its listeners in order and on the event loop. */
+        private void afterProbe(Runnable event) {
+            if (probed == null) {
+                event.run();
             } else {
-                ReferenceCountUtil.release(frame);
+                probed.addListener(done -> event.run());
             }
         }
 
         @Override
         public void channelReadComplete(ChannelHandlerContext broker) {
-            client.flush();
+            afterProbe(client::flush);
         }
 
         @Override
@@ -290,7 +317,9 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
 
         @Override
         public void channelInactive(ChannelHandlerContext broker) {
-            var unused = client.close();
+            afterProbe(() -> {
+                var unused = client.close();
+            });
         }
 
         @Override

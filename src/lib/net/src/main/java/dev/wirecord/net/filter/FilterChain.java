@@ -232,6 +232,14 @@ public final class FilterChain {
         return with(new Sasl(sasl.users(), sasl.sessionLifetime(), logins));
     }
 
+    /**
+     * Returns whether the filters' own responses can wait for a {@linkplain FilterConnection#setBrokerHost session check} with
+     * the broker. That is the case if the chain has filters and passes SASL through.
+     */
+    public boolean checksUpstreamSession() {
+        return !filters.isEmpty() && sasl.users() == null && sasl.upstream() == null;
+    }
+
     private FilterChain with(Sasl newSasl) {
         return new FilterChain(filters, timeout, newSasl, limitsCustomApis, hasConcurrentHandlers, codecs);
     }

@@ -8,10 +8,10 @@ import dev.wirecord.net.internal.dispatch.Handler;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.RuleChain;
+import dev.wirecord.net.internal.relay.SaslProbe;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** The pipeline of one connection to a proxy: faults injected into its port, version check, filters, rules, the upstream broker. */
 final class ProxyConnection implements Handler {
@@ -29,7 +29,7 @@ final class ProxyConnection implements Handler {
             Dispatcher dispatcher,
             ResponseRewriter rewriter,
             ProxyVersions versions,
-            @Nullable SaslProbe saslProbe) {
+            SaslProbe saslProbe) {
         this.client = client;
         this.broker = broker;
         this.port = port;

@@ -2,6 +2,7 @@ package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.relay.SaslProbe;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Deadline;
@@ -36,7 +37,7 @@ public final class ProxyServer {
     private final ProxyVersions versions;
     private final ResponseRewriter rewriter;
     private final Set<ProxyConnection> connections = ConcurrentHashMap.newKeySet();
-    private final @Nullable SaslProbe saslProbe;
+    private final SaslProbe saslProbe = new SaslProbe();
     private final ProxyPort bootstrap;
 
     /**
@@ -50,7 +51,6 @@ public final class ProxyServer {
             @Nullable IntUnaryOperator brokerPorts,
             @Nullable SSLContext clusterTls,
             @Nullable SaslLogin clusterSasl,
-            boolean passesSaslThrough,
             Dispatcher dispatcher,
             ReleaseCap release) {
         this.dispatcher = dispatcher;
@@ -60,7 +60,6 @@ public final class ProxyServer {
         discovery = new ClusterDiscovery(cluster, clusterSasl, dispatcher.threads());
         versions = new ProxyVersions(dispatcher, release);
         rewriter = new ResponseRewriter(dispatcher, cluster, discovery, versions);
-        saslProbe = passesSaslThrough && dispatcher.filters().isPresent() ? new SaslProbe() : null;
         for (Endpoint broker : brokers) {
             if (cluster.isOwn(broker)) {
                 throw new IllegalArgumentException("upstream broker " + broker

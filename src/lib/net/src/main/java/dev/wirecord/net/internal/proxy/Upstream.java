@@ -1,8 +1,7 @@
 package dev.wirecord.net.internal.proxy;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.error.KafkaCodecException;
-import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.VersionLimits;
@@ -12,6 +11,8 @@ import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.dispatch.RuleChain;
+import dev.wirecord.net.internal.relay.SaslDetector;
+import dev.wirecord.net.internal.relay.SaslProbe;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.Transport;
@@ -24,7 +25,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** The terminal of a proxy's pipeline: forwards requests to a broker, and reads its responses on a second thread. */
 final class Upstream implements RuleChain.Terminal {
@@ -47,10 +47,9 @@ final class Upstream implements RuleChain.Terminal {
     /** Whether the first request may still fail over to another broker. Only {@link #handle} uses this once the connection is open. */
     private boolean mayFailOver;
 
-    /** Null if the filters need no session check, and after its one use. */
-    private volatile @Nullable SaslProbe saslProbe;
-
-    private volatile boolean isSaslDisabled;
+    private final SaslProbe saslProbe;
+    private final SaslDetector sasl = new SaslDetector();
+    private final boolean checksSession;
 
     Upstream(
             ClientSocket client,
@@ -58,13 +57,15 @@ final class Upstream implements RuleChain.Terminal {
             ProxyPort port,
             Dispatcher dispatcher,
             ResponseRewriter rewriter,
-            @Nullable SaslProbe saslProbe) {
+            SaslProbe saslProbe) {
         this.client = client;
         this.broker = broker;
         this.port = port;
         this.dispatcher = dispatcher;
         this.rewriter = rewriter;
         this.saslProbe = saslProbe;
+        this.checksSession =
+                dispatcher.filters().filter(FilterChain::checksUpstreamSession).isPresent();
     }
 
     /** Connects to a broker. */
@@ -97,6 +98,7 @@ final class Upstream implements RuleChain.Terminal {
             return ResponseFactory.builtIn(request, VersionLimits.unsupportedVersion(Catalog.REGISTRY))
                     .now();
         }
+        sasl.onRequest(request.id().apiKey(), request.id().apiVersion());
         if (mayFailOver) {
             mayFailOver = false;
             Optional<ByteBuffer> probed = request.id().apiKey() == ApiKeys.API_VERSIONS
@@ -183,27 +185,15 @@ final class Upstream implements RuleChain.Terminal {
     }
 
     private PipelineResponse rewrite(PipelineRequest request, ByteBuffer frame) {
-        SaslProbe probe = saslProbe;
-        if (probe != null && request.id().apiKey() == ApiKeys.API_VERSIONS && offersSasl(request, frame)) {
-            saslProbe = null;
-            isSaslDisabled = probe.isSaslDisabled(broker);
+        if (checksSession && sasl.onResponse(() -> frame)) {
+            sasl.probe(saslProbe, broker).join();
         }
         return rewriter.rewrite(request, frame);
     }
 
-    /** Returns whether a probe is needed. The filter chain itself recognizes a broker that offers no SASL. */
-    private static boolean offersSasl(PipelineRequest request, ByteBuffer frame) {
-        try {
-            Object offer = request.exchange().response(Catalog.FRAMES, frame).body();
-            return VersionLimits.offersSasl((ApiVersionsResponse) offer);
-        } catch (KafkaCodecException e) {
-            return false;
-        }
-    }
-
     /** Returns whether the broker is known to serve this connection without SASL. */
     boolean isSaslDisabled() {
-        return isSaslDisabled;
+        return sasl.isSaslDisabled();
     }
 
     private PipelineResponse.Streamed stream(PipelineRequest request, FrameInput frames) {

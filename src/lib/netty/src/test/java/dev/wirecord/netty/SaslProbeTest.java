@@ -1,0 +1,144 @@
+package dev.wirecord.netty;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.kafka.ApiVersionsRequest;
+import dev.wirecord.kafka.HeartbeatRequest;
+import dev.wirecord.kafka.HeartbeatRequestBuilder;
+import dev.wirecord.kafka.HeartbeatResponseBuilder;
+import dev.wirecord.kafka.SaslHandshakeRequest;
+import dev.wirecord.kafka.UpdateFeaturesRequest;
+import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.net.MockBroker;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.net.sasl.SaslLogin;
+import dev.wirecord.net.sasl.SaslUsers;
+import io.netty.bootstrap.Bootstrap;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** A relay finds out at a client's first response whether the broker has SASL disabled. */
+class SaslProbeTest extends SocketFixture {
+
+    private static final SaslUsers USERS = SaslUsers.of(Map.of("alice", "secret"));
+
+    private static final FilterChain SERVES = FilterChain.of(Filter.of(
+            HeartbeatRequest.class,
+            (request, context, next) -> CompletableFuture.completedFuture(new HeartbeatResponseBuilder().build())));
+
+    @Test
+    void aFilterRespondsDuringAStallThatStartsRightAfterTheClientHasConnected() throws Exception {
+        try (MockBroker kafka = plaintext()) {
+            String gateway = gateway(SERVES, bootstrap(kafka));
+            try (KafkaConnection first = KafkaConnection.open(gateway);
+                    KafkaConnection second = KafkaConnection.open(gateway)) {
+                kafka.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
+
+                assertEquals(0, heartbeat(first));
+                assertEquals(0, heartbeat(second));
+                assertEquals(2, probeRequests(kafka));
+            }
+        }
+    }
+
+    @Test
+    void aSaslListenerStillGuardsTheFiltersResponses() throws Exception {
+        try (MockBroker kafka = secured()) {
+            String gateway = gateway(SERVES, bootstrap(kafka));
+            try (KafkaConnection anonymous = KafkaConnection.open(gateway);
+                    KafkaConnection alice = KafkaConnection.to(gateway)
+                            .sasl(SaslLogin.plain("alice", "secret"))
+                            .open()) {
+                assertThrows(ExecutionException.class, () -> heartbeat(anonymous));
+                assertEquals(0, heartbeat(alice));
+            }
+        }
+    }
+
+    @Test
+    void aProbeWithoutAResponseOnlyDelaysTheClient() throws Exception {
+        try (MockBroker kafka = plaintext()) {
+            kafka.on(ApiVersionsRequest.class)
+                    .forClient("wirecord-sasl-probe")
+                    .answerLater(request -> new CompletableFuture<>());
+            try (KafkaConnection client = KafkaConnection.open(gateway(SERVES, bootstrap(kafka)))) {
+                assertEquals(0, heartbeat(client));
+            }
+        }
+    }
+
+    @Test
+    void aChainThatChecksNoSessionSendsNoProbe() throws Exception {
+        try (MockBroker kafka = plaintext()) {
+            KafkaConnection.open(gateway(FilterChain.of(), bootstrap(kafka))).close();
+            KafkaConnection.open(gateway(SERVES.withSasl(USERS), bootstrap(kafka)))
+                    .close();
+
+            assertEquals(0, probeRequests(kafka));
+        }
+    }
+
+    @Test
+    void theHandlerOfABootstrapSeesOnlyTheRelaysConnection() throws Exception {
+        AtomicInteger channels = new AtomicInteger();
+        try (MockBroker kafka = plaintext()) {
+            Bootstrap counting = bootstrap(kafka).handler(initializer(channel -> channels.incrementAndGet()));
+            KafkaConnection.open(gateway(SERVES, counting)).close();
+
+            assertEquals(1, channels.get());
+            assertEquals(0, probeRequests(kafka));
+        }
+    }
+
+    /** Starts a mock that offers SaslHandshake without SASL, as Kafka does. */
+    private static MockBroker plaintext() {
+        MockBroker kafka = withUpdateFeatures(MockBroker.start());
+        kafka.on(SaslHandshakeRequest.class).fail(KafkaError.ILLEGAL_SASL_STATE);
+        return kafka;
+    }
+
+    private static MockBroker secured() {
+        return withUpdateFeatures(MockBroker.builder().sasl(USERS).start());
+    }
+
+    private static MockBroker withUpdateFeatures(MockBroker kafka) {
+        kafka.on(UpdateFeaturesRequest.class).fail(KafkaError.NOT_CONTROLLER);
+        return kafka;
+    }
+
+    private static Bootstrap bootstrap(MockBroker kafka) {
+        return new Bootstrap().remoteAddress(socketAddress(kafka.address()));
+    }
+
+    private String gateway(FilterChain chain, Bootstrap broker) {
+        InetSocketAddress address = listen(client -> client.pipeline()
+                .addLast(
+                        new KafkaFrameDecoder(),
+                        KafkaFilterHandler.builder(chain).build(),
+                        new KafkaRelay(broker)));
+        return address.getHostString() + ":" + address.getPort();
+    }
+
+    private static int heartbeat(KafkaConnection client) throws Exception {
+        return client.send(new HeartbeatRequestBuilder().build())
+                .get(TIMEOUT_SECONDS, SECONDS)
+                .errorCode();
+    }
+
+    private static long probeRequests(MockBroker kafka) {
+        // Neither the clients nor the session check use this id.
+        return kafka.exchanges().all().stream()
+                .filter(exchange -> exchange.id().equals(new RequestId(ApiKeys.API_VERSIONS, 0, 0)))
+                .count();
+    }
+}
