@@ -22,18 +22,30 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The enum codes and sealed cases that a record knows, but that the job which wrote the state kept as unknown values. A key
- * with one usually gets another hash code, and so another key group. Immutable and thread-safe.
+ * with one usually gets another hash code, and so another key group. Thread-safe.
  */
 final class LearnedCodes {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LearnedCodes.class);
     private static final int MAX_SHIFT = 64;
+
+    /** A key's hash code as a linear function of the number that is added to its codes. */
+    private record Line(int intercept, int slope) {
+        int at(int shift) {
+            return intercept + shift * slope;
+        }
+    }
 
     private final MessageCodec<?> codec;
     private final IdentityHashMap<FieldSchema, Set<Integer>> codes;
+    private volatile boolean hasWarned;
 
     LearnedCodes(MessageCodec<?> codec, IdentityHashMap<FieldSchema, Set<Integer>> codes) {
         this.codec = codec;
@@ -44,45 +56,68 @@ final class LearnedCodes {
         return codes.isEmpty();
     }
 
-    /** Returns the warning for a state backend that restores its keys without reading them. */
-    String warning() {
+    /** Logs that state may be lost, for a state backend that restores its keys without reading them. */
+    void warnOfUncheckedKeys() {
+        LOG.warn("{}", warning("This state backend cannot check that."));
+    }
+
+    String warning(String reason) {
         return "The keyBy key " + codec.recordType().getName() + " now knows "
                 + codes.entrySet().stream()
                         .flatMap(entry -> entry.getValue().stream().map(code -> describe(entry.getKey(), code)))
                         .sorted()
                         .collect(Collectors.joining(", "))
                 + ". If the state has keys with such a code, and it enters their hashCode(), their state will not be"
-                + " found. This state backend cannot check that. " + KeyHash.LEARNED_REMEDY;
+                + " found. " + reason + " " + KeyHash.LEARNED_REMEDY;
     }
 
     /**
-     * Returns why the state of a stored key would not be found.
+     * Returns why the state of a stored key would not be found. If that cannot be decided, it logs a warning and checks no
+     * further key.
      *
-     * <p>The old class is gone, so its hash code is extrapolated from those of two keys whose codes are still unknown.
-     * That is exact if a code enters the hash code linearly or not at all. For any other method the key counts as lost.
+     * <p>The old class is gone, so its hash code is extrapolated from those of keys whose codes are still unknown. That is
+     * exact if a code enters the hash code linearly, as in a record's, or not at all.
      */
     Optional<String> conflictWith(byte[] key) {
+        if (hasWarned) {
+            return Optional.empty();
+        }
         Probe original = new Probe(key, 0);
         if (original.found.isEmpty()) {
             return Optional.empty();
         }
+        Line line = lineOf(key);
+        if (line != null && line.at(0) == codec.decodeWithVersion(key.clone()).hashCode()) {
+            return Optional.empty();
+        }
+        if (line != null && IntStream.rangeClosed(-MAX_SHIFT, MAX_SHIFT).allMatch(shift -> isOn(line, key, shift))) {
+            return Optional.of("Cannot restore the state of "
+                    + codec.recordType().getName() + ": a keyBy key has "
+                    + String.join(", ", original.found) + ", which was unknown when the state was written. Its hash"
+                    + " code has changed, so its state would not be found. " + KeyHash.LEARNED_REMEDY);
+        }
+        hasWarned = true;
+        LOG.warn("{}", warning("The old result of this hashCode() cannot be computed."));
+        return Optional.empty();
+    }
+
+    /** Returns the line through the hash codes of the two nearest consecutive unknown codes, or null if there are none. */
+    private @Nullable Line lineOf(byte[] key) {
         for (int distance = 1; distance <= MAX_SHIFT; distance++) {
             for (int shift : new int[] {distance, -distance - 1}) {
                 Integer first = new Probe(key, shift).hash();
                 Integer second = first == null ? null : new Probe(key, shift + 1).hash();
                 if (first != null && second != null) {
-                    int hash = codec.decodeWithVersion(key.clone()).hashCode();
-                    return hash == first - shift * (second - first) ? Optional.empty() : lost(original);
+                    return new Line(first - shift * (second - first), second - first);
                 }
             }
         }
-        return lost(original);
+        return null;
     }
 
-    private Optional<String> lost(Probe key) {
-        return Optional.of("Cannot restore the state of " + codec.recordType().getName() + ": a keyBy key has "
-                + String.join(", ", key.found) + ", which was unknown when the state was written. Its hash code has"
-                + " changed, so its state would not be found. " + KeyHash.LEARNED_REMEDY);
+    private boolean isOn(Line line, byte[] key, int shift) {
+        Integer hash = new Probe(key, shift).hash();
+        return hash == null || hash == line.at(shift);
     }
 
     private static String describe(FieldSchema field, int code) {

@@ -180,7 +180,7 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
             return TypeSerializerSchemaCompatibility.compatibleAsIs();
         }
         if (serializer == null || !KeyHash.isRestoringHeap()) {
-            LOG.warn("{}", codes.warning());
+            codes.warnOfUncheckedKeys();
             return TypeSerializerSchemaCompatibility.compatibleAsIs();
         }
         // Flink reads the keys of a savepoint with the old snapshot's serializer, and those of a checkpoint with the

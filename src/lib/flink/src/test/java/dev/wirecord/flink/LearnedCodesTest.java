@@ -75,6 +75,12 @@ class LearnedCodesTest {
                         + "public int hashCode() { return shop; } }",
                 event + "Stable(int shop, OpenEnum<Kind> kind) { " + codes + "public int hashCode() { return 31 * shop"
                         + " + kind.unknownCode().orElseGet(() -> kind.constant().get().ordinal()); } }",
+                event + "Mixed(int shop, OpenEnum<Kind> kind) { " + codes + "public int hashCode() { int code ="
+                        + " kind.unknownCode().orElseGet(() -> kind.constant().get().ordinal());"
+                        + " return Integer.reverse(code) ^ shop; } }",
+                event + "Text(int shop, OpenEnum<Kind> kind) { " + codes + "public int hashCode() { int code ="
+                        + " kind.unknownCode().orElseGet(() -> kind.constant().get().ordinal());"
+                        + " return (shop + \"/\" + code * 5).hashCode(); } }",
                 event + "Sealed(int shop, Kind kind) { public sealed interface Kind {"
                         + " @KafkaCode(0) record Eu() implements Kind {} " + unionCase
                         + " @KafkaUnknown record Other(TaggedFields fields) implements Kind {} } }");
@@ -103,6 +109,12 @@ class LearnedCodesTest {
     }
 
     @Test
+    void restoreKeepsWorkingIfAStableHashCodeIsNotLinear() throws Exception {
+        assertRestored("Mixed", "010100");
+        assertRestored("Text", "010100");
+    }
+
+    @Test
     void keysWithALearnedCodeAreReadAfterTheRestore() throws Exception {
         try (HeapKeyedStateBackend<Object> job = backend(next, "Coded", List.of(state("Coded", "010000", false)))) {
             Object key = key(next, "Coded", "010100");
@@ -126,7 +138,7 @@ class LearnedCodesTest {
                 new WireLayout(CodecSerializer.codecOf(first.type("Coded")).schema(), versions);
         String warning = new LearnedCodes(
                         codec, new WireLayout(codec.schema(), versions).learnedSince(stored.entries()))
-                .warning();
+                .warning("");
 
         assertTrue(StateSerializerProvider.fromNewRegisteredSerializer(CodecSerializer.of(next.type("Coded")))
                 .setPreviousSerializerSnapshotForRestoredState(old)
