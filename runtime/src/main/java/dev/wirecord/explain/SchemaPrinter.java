@@ -107,7 +107,7 @@ public final class SchemaPrinter {
         attributes.add(text("flexibleVersions", message.flexible()));
         out.append("{\n  ").append(String.join(",\n  ", attributes)).append(",\n  \"fields\": ");
         fields(message.fields(), "  ", null);
-        commonStructs();
+        commonStructs(message);
         out.append("\n}");
     }
 
@@ -129,13 +129,17 @@ public final class SchemaPrinter {
         return text.toString();
     }
 
-    private void commonStructs() {
-        if (common.structs().isEmpty()) {
+    private void commonStructs(MessageSchema message) {
+        // A message without fields has no other place for its marker that strict JSON tools keep and parsers accept.
+        List<StructSchema> structs = nextAboutPrefix.isEmpty()
+                ? List.copyOf(common.structs())
+                : List.of(StructSchema.of(message.name() + "Marker", FieldSchema.of("Unused", ScalarType.BOOL)));
+        if (structs.isEmpty()) {
             return;
         }
         out.append(",\n  \"commonStructs\": [");
         String separator = "\n    ";
-        for (StructSchema struct : common.structs()) {
+        for (StructSchema struct : structs) {
             out.append(separator).append("{ ").append(text("name", struct.name()));
             out.append(", ").append(text("versions", struct.versions())).append(", \"fields\": ");
             fields(struct.fields(), "    ", null);

@@ -20,6 +20,7 @@ import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.type.OpenEnum;
+import dev.wirecord.type.TaggedFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,9 @@ class EditedInputTest {
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Lookalike(int id) {}
 
+    @KafkaEvent(versions = "1-2", latestVersionUnstable = true)
+    record Ping(TaggedFields unknown) {}
+
     private static final MessageCodec<Ticket> CODEC = EditedInputTest_TicketCodec.INSTANCE;
     private static final SchemaJson TOOL = SchemaJson.of(CODEC.schema());
     private static final String EXPORT = SchemaPrinter.print(CODEC.schema());
@@ -85,6 +89,13 @@ class EditedInputTest {
             assertEquals(Optional.of(Versions.parse("2")), MessageAbout.draft(schema.about()), text);
             assertEquals(CODEC.schema().body(), schema.body());
         }
+    }
+
+    @Test
+    void aMessageWithoutFieldsKeepsItsMeaningWithoutComments() {
+        MessageSchema schema = EditedInputTest_PingCodec.INSTANCE.schema();
+
+        assertEquals(schema, SchemaText.parse(SchemaPrinter.print(schema).replaceAll("(?m)^ *//.*\\R", "")));
     }
 
     @Test
