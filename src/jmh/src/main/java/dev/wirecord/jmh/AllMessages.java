@@ -28,7 +28,10 @@ import org.apache.kafka.common.protocol.Readable;
 public final class AllMessages {
 
     private static final int SLOTS = 32;
-    private static final int WARM_UP_ROUNDS = 30;
+
+    /** On two cores, the JIT needs about half of them. */
+    private static final int WARM_UP_ROUNDS = 150;
+
     private static final int ROUNDS = 15;
     private static final int CALLS = 1_000;
 
