@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * channel is not writable. When either connection ends, or the relay is removed after it has connected, it closes the other
  * connection after its pending writes. It logs the exceptions of both pipelines.
  *
+ * <p>If the chain {@linkplain dev.wirecord.net.filter.FilterChain#checksUpstreamSession checks sessions} and the bootstrap has no
+ * handler, the first relay to a Kafka broker briefly opens a second connection, to find out whether the listener requires SASL.
+ *
  * <p>Responses may have up to 100 MiB, unless the bootstrap's handler adds another {@link KafkaFrameDecoder}. Netty's
  * default resolver blocks the event loop, so pass a resolved address or set a resolver. The relay logs at most one
  * client failure and one broker failure per second above DEBUG.
