@@ -1,11 +1,13 @@
 package org.example.addedfield;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private String groupId = "";
 

@@ -1,5 +1,6 @@
 package org.example.allflexible;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import java.util.List;
 import java.util.UUID;
 import javax.annotation.processing.Generated;
@@ -8,6 +9,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private String groupId = "";
 

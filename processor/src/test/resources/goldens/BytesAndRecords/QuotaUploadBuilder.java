@@ -1,5 +1,6 @@
 package org.example.bytesandrecords;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.record.Records;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -9,6 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link QuotaUpload}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaUploadBuilder {
     private byte[] token = new byte[0];
 

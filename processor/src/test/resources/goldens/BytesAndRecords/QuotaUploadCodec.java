@@ -1,5 +1,6 @@
 package org.example.bytesandrecords;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.ArrayReader;
@@ -32,6 +33,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaUploadCodec extends MessageCodec<QuotaUpload> {
     /**
      * The one instance.

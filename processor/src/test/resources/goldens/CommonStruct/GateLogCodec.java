@@ -1,5 +1,6 @@
 package org.example.commonstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.Input;
@@ -33,6 +34,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class GateLogCodec extends MessageCodec<GateLog> {
     /**
      * The one instance.

@@ -1,11 +1,13 @@
 package org.example.commonstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link GateLog.Car}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class GateLog_CarBuilder {
     private String plate = "";
 

@@ -1,5 +1,6 @@
 package org.example.defaults;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.type.Uuids;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link QuotaSettings}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaSettingsBuilder {
     private boolean enabled = true;
 

@@ -1,5 +1,6 @@
 package org.example.defaults;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.UnsupportedVersionException;
@@ -48,6 +49,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
     /**
      * The one instance.

@@ -1,11 +1,13 @@
 package org.example.defaults;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link QuotaSettings.Window}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaSettings_WindowBuilder {
     private int samples = 11;
 

@@ -1,5 +1,6 @@
 package org.example.fixedsize;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.type.Uuids;
 import java.time.Instant;
 import java.util.UUID;
@@ -9,6 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link SessionKey}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class SessionKeyBuilder {
     private UUID user = Uuids.ZERO;
 

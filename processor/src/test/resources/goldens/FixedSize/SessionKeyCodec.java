@@ -1,5 +1,6 @@
 package org.example.fixedsize;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.Conversions;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.io.BigEndian;
@@ -27,6 +28,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class SessionKeyCodec extends MessageCodec<SessionKey> {
     /**
      * The one instance.

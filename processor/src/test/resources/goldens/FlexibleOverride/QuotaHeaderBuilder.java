@@ -1,11 +1,13 @@
 package org.example.flexibleoverride;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link QuotaHeader}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaHeaderBuilder {
     private int correlationId = 0;
 

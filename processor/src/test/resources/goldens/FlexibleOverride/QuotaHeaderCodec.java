@@ -1,5 +1,6 @@
 package org.example.flexibleoverride;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.Input;
@@ -24,6 +25,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaHeaderCodec extends MessageCodec<QuotaHeader> {
     /**
      * The one instance.

@@ -1,5 +1,6 @@
 package org.example;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.Conversions;
 import dev.wirecord.type.Uuids;
 import java.math.BigDecimal;
@@ -14,6 +15,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link Order}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class OrderBuilder {
     /**
      * Empty until it is set: the record may refuse its own default.

@@ -1,5 +1,6 @@
 package org.example;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.Conversions;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.codec.ScalarStructs;
@@ -64,6 +65,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class OrderCodec extends MessageCodec<Order> {
     /**
      * The one instance.
@@ -475,6 +477,7 @@ public final class OrderCodec extends MessageCodec<Order> {
                 "[wirecord: draft=none]");
     }
 
+    @WirecordGenerated
     private record QuantitiesEntryStruct(String key,
             int value) implements Comparable<QuantitiesEntryStruct> {
         @Override

@@ -1,11 +1,13 @@
 package org.example;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link Order.Cash}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class Order_CashBuilder {
     /**
      * Starts with every component at its default.

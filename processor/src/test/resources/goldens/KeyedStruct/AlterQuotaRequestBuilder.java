@@ -1,5 +1,6 @@
 package org.example.keyedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import java.util.List;
 import javax.annotation.processing.Generated;
 
@@ -7,6 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link AlterQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class AlterQuotaRequestBuilder {
     private List<AlterQuotaRequest.Entry> entries = List.of();
 

@@ -1,5 +1,6 @@
 package org.example.keyedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.Output;
@@ -28,6 +29,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest> {
     /**
      * The one instance.

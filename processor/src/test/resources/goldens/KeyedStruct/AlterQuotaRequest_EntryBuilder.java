@@ -1,11 +1,13 @@
 package org.example.keyedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link AlterQuotaRequest.Entry}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class AlterQuotaRequest_EntryBuilder {
     private String groupId = "";
 

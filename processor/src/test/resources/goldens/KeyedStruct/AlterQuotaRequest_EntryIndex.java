@@ -1,5 +1,6 @@
 package org.example.keyedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.type.ListIndex;
 import java.io.Serializable;
 import java.util.List;
@@ -10,6 +11,7 @@ import javax.annotation.processing.Generated;
  * Finds the elements of a list of {@link AlterQuotaRequest.Entry} by groupId and brokerId. The index is built at the first look-up.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class AlterQuotaRequest_EntryIndex extends ListIndex<AlterQuotaRequest_EntryIndex.Key, AlterQuotaRequest.Entry> implements Serializable {
     private static final long serialVersionUID = 1L;
 
@@ -54,6 +56,7 @@ public final class AlterQuotaRequest_EntryIndex extends ListIndex<AlterQuotaRequ
     /**
      * What tells elements apart.
      */
+    @WirecordGenerated
     public record Key(String groupId, int brokerId) implements Comparable<Key> {
         @Override
         public int compareTo(Key other) {

@@ -1,5 +1,6 @@
 package org.example.nestedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.Input;
@@ -41,6 +42,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuotaResponse> {
     /**
      * The one instance.

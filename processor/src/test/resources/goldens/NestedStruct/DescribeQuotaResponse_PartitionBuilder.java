@@ -1,5 +1,6 @@
 package org.example.nestedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.error.InvalidValueException;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse.Partition}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaResponse_PartitionBuilder {
     private int index = 0;
 

@@ -1,11 +1,13 @@
 package org.example.nestedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link DescribeQuotaResponse.Range}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaResponse_RangeBuilder {
     private long first = 0L;
 

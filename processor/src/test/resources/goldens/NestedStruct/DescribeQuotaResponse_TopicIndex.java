@@ -1,5 +1,6 @@
 package org.example.nestedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.type.ListIndex;
 import java.io.Serializable;
 import java.util.List;
@@ -10,6 +11,7 @@ import javax.annotation.processing.Generated;
  * Finds the elements of a list of {@link DescribeQuotaResponse.Topic} by name. The index is built at the first look-up.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaResponse_TopicIndex extends ListIndex<String, DescribeQuotaResponse.Topic> implements Serializable {
     private static final long serialVersionUID = 1L;
 

@@ -1,11 +1,13 @@
 package org.example.neverflexible;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link QuotaValue}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaValueBuilder {
     private double limit = 0.0;
 

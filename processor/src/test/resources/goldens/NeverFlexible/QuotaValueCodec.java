@@ -1,5 +1,6 @@
 package org.example.neverflexible;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.Output;
@@ -22,6 +23,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaValueCodec extends MessageCodec<QuotaValue> {
     /**
      * The one instance.

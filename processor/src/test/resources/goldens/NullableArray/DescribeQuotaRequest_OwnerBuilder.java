@@ -1,11 +1,13 @@
 package org.example.nullablearray;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link DescribeQuotaRequest.Owner}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaRequest_OwnerBuilder {
     private String name = "";
 

@@ -1,11 +1,13 @@
 package org.example.nullablestruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link DescribeQuotaResponse.Quota}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaResponse_QuotaBuilder {
     private long bytes = -1L;
 

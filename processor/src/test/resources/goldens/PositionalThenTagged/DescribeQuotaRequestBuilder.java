@@ -1,5 +1,6 @@
 package org.example.positionalthentagged;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import java.util.List;
 import javax.annotation.processing.Generated;
 
@@ -7,6 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private String groupId = "";
 

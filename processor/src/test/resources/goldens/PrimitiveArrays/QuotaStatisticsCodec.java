@@ -1,5 +1,6 @@
 package org.example.primitivearrays;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.ArrayReader;
@@ -33,6 +34,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
     /**
      * The one instance.

@@ -1,5 +1,6 @@
 package org.example.provider;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.CodecEntries;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecProvider;
@@ -11,6 +12,7 @@ import javax.annotation.processing.Generated;
  * The codecs of this compilation, one line each. Looking one up loads that codec alone.
  */
 @Generated("dev.wirecord.processor.ProviderProcessor")
+@WirecordGenerated
 public final class QuotaMessages_FirstRequestCodecProvider implements CodecProvider {
     private static final List<CodecEntry> ENTRIES = CodecEntries.of("org.example.provider.",
             "request 919 0-1 1+ QuotaMessages$FirstRequest",

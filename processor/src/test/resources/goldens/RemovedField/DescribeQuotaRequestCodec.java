@@ -1,5 +1,6 @@
 package org.example.removedfield;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.Input;
@@ -27,6 +28,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {
     /**
      * The one instance.

@@ -1,11 +1,13 @@
 package org.example.sharedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import javax.annotation.processing.Generated;
 
 /**
  * Builds {@link Broker}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class BrokerBuilder {
     private int id = 0;
 

@@ -1,5 +1,6 @@
 package org.example.sharedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.error.InvalidValueException;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link MoveRequest}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class MoveRequestBuilder {
     /**
      * Empty until it is set: the record may refuse its own default.

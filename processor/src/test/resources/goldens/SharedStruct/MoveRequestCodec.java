@@ -1,5 +1,6 @@
 package org.example.sharedstruct;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.UnsupportedVersionException;
@@ -32,6 +33,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
     /**
      * The one instance.

@@ -1,5 +1,6 @@
 package org.example.tagsectioninrun;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.Output;
@@ -29,6 +30,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuotaResponse> {
     /**
      * The one instance.

@@ -1,5 +1,6 @@
 package org.example.tagsectioninrun;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.type.TaggedFields;
 import javax.annotation.processing.Generated;
 
@@ -7,6 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse.Quota}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaResponse_QuotaBuilder {
     private int client = 0;
 

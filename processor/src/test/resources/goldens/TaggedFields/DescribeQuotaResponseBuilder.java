@@ -1,5 +1,6 @@
 package org.example.taggedfields;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.type.Uuids;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaResponseBuilder {
     private short errorCode = (short) 0;
 

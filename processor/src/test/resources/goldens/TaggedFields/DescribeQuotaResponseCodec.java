@@ -1,5 +1,6 @@
 package org.example.taggedfields;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.UnsupportedVersionException;
@@ -42,6 +43,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuotaResponse> {
     /**
      * The one instance.

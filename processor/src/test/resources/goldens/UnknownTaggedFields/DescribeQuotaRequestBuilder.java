@@ -1,5 +1,6 @@
 package org.example.unknowntaggedfields;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.type.TaggedFields;
 import java.util.List;
 import javax.annotation.processing.Generated;
@@ -8,6 +9,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private List<DescribeQuotaRequest.Entry> entries = List.of();
 

@@ -1,5 +1,6 @@
 package org.example.unsignednumbers;
 
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.ArrayReader;
@@ -28,6 +29,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @Generated("dev.wirecord.processor.CodecProcessor")
+@WirecordGenerated
 public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
     /**
      * The one instance.

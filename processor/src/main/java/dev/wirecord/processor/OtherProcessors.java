@@ -10,6 +10,7 @@ import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.annotation.KafkaValue;
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.processor.declaration.Nullness;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -36,6 +37,7 @@ final class OtherProcessors {
             KafkaRetired.class.getName(),
             KafkaUnknown.class.getName(),
             KafkaValue.class.getName(),
+            WirecordGenerated.class.getName(),
             Generated.class.getName(),
             Nullness.NULL_MARKED,
             Nullness.NULL_UNMARKED);

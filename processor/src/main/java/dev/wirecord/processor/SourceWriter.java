@@ -4,6 +4,7 @@ import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.JavaFile;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.processor.declaration.Nullness;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
@@ -55,7 +56,7 @@ final class SourceWriter {
                     .addMember("value", "$S", processor.getName())
                     .build());
         }
-        TypeSpec built = type.build();
+        TypeSpec built = type.addAnnotation(WirecordGenerated.class).build();
         String printed = JavaFile.builder(name.packageName(), built)
                 .indent("    ")
                 .build()

@@ -7,6 +7,7 @@ import com.palantir.javapoet.ParameterSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.processor.conversion.OptionalConversion;
 import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.Carrier;
@@ -66,6 +67,7 @@ public final class IndexEmitter {
     private void addTo(TypeSpec.Builder outer) {
         String field = "index" + index.simpleName();
         TypeSpec nested = type(constructor())
+                .addAnnotation(WirecordGenerated.class)
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
                 .build();
         outer.addType(nested).addField(IndexSerialization.nestedIndexField(index, field));
@@ -184,6 +186,7 @@ public final class IndexEmitter {
                 ParameterSpec.builder(key.javaType(), key.component()).build()));
         TypeSpec.Builder type = TypeSpec.recordBuilder(keyName())
                 .addJavadoc("What tells elements apart.\n")
+                .addAnnotation(WirecordGenerated.class)
                 .addModifiers(Modifier.PUBLIC)
                 .recordConstructor(components.build());
         if (keys.stream().allMatch(IndexEmitter::isComparable)) {

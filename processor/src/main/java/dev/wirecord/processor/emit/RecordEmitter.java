@@ -14,6 +14,7 @@ import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.annotation.WireType;
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.ReleasedMembers;
@@ -68,7 +69,7 @@ public final class RecordEmitter {
         for (int i = structs.size() - 2; i >= 0; i--) {
             TypeSpec.Builder nested = record(structs.get(i), "").addModifiers(Modifier.STATIC);
             structAnnotation(structs.get(i), nested);
-            type.addType(nested.build());
+            type.addType(nested.addAnnotation(WirecordGenerated.class).build());
         }
         return type;
     }

@@ -5,6 +5,7 @@ import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.annotation.WirecordGenerated;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -83,7 +84,10 @@ final class SplitMethod {
     }
 
     private static MethodSpec method(String name, TypeName returns, CodeBlock code, String... variables) {
-        MethodSpec.Builder method = MethodSpec.methodBuilder(name).returns(returns);
+        // An anonymous class cannot be annotated, so its methods are.
+        MethodSpec.Builder method = MethodSpec.methodBuilder(name)
+                .addAnnotation(WirecordGenerated.class)
+                .returns(returns);
         for (String variable : variables) {
             method.addParameter(TypeName.INT, variable);
         }

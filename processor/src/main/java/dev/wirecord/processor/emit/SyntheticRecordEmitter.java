@@ -5,6 +5,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.processor.conversion.CodeScope;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
@@ -27,6 +28,7 @@ final class SyntheticRecordEmitter {
         MethodSpec.Builder components = MethodSpec.constructorBuilder();
         struct.fields().forEach(field -> components.addParameter(field.javaType(), field.component()));
         return TypeSpec.recordBuilder(struct.className().simpleName())
+                .addAnnotation(WirecordGenerated.class)
                 .addModifiers(Modifier.PRIVATE)
                 .recordConstructor(components.build())
                 .addSuperinterface(ParameterizedTypeName.get(ClassName.get(Comparable.class), struct.className()))
