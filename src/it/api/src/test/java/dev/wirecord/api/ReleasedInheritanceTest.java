@@ -1,0 +1,61 @@
+package dev.wirecord.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.codec.MessageCodec;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the class events and the service of the first release that had them. {@code released/README.md} describes them. */
+class ReleasedInheritanceTest extends ReleasedValuesContract {
+
+    private static final Path ROOT = Compilation.RELEASED.resolve("inheritance");
+
+    ReleasedInheritanceTest() {
+        super(
+                ROOT,
+                "org.example.library.Library",
+                List.of(
+                        new StoredValue(ROOT, "loaned", "Loaned", 1),
+                        new StoredValue(ROOT, "deposit", "Loaned", 2),
+                        new StoredValue(ROOT, "nulls", "Loaned", 1),
+                        new StoredValue(ROOT, "returned", "Returned", 1),
+                        new StoredValue(ROOT, "forwarded", "Returned", 1)));
+    }
+
+    @Override
+    boolean hasUnknownTags(StoredValue stored) {
+        return stored.name().equals("forwarded");
+    }
+
+    /** Imports only the schema without a tag gap, because the release could not import the other one. */
+    @Test
+    @Override
+    void importedCodecsReadAndWriteStoredValues(@TempDir Path directory) throws Exception {
+        StoredValue stored = new StoredValue(ROOT, "deposit", "Loaned", 2);
+        Path schemas = Files.createDirectory(directory.resolve("schemas"));
+        Files.copy(stored.schemaFile(), schemas.resolve("Loaned.json"));
+        try (URLClassLoader loader = Compilation.loader(Compilation.importSchemas(schemas, directory))) {
+            MessageCodec<?> codec = Compilation.importedCodec(loader, stored.message());
+            stored.assertMatchesBytes(codec, codec.decodeWithVersion(stored.bytes()));
+        }
+    }
+
+    @Test
+    void updateModeLeavesTheLockUnchanged() throws IOException {
+        assertEquals(Files.readString(lock()), Files.readString(updatedLock()));
+    }
+
+    @Test
+    void lockRejectsAnotherTagForAnInheritedField(@TempDir Path project) throws IOException {
+        String errors = errorsAfterEdit(project, "BaseEvent.java", "tag = 2", "tag = 3");
+
+        assertTrue(errors.contains("[LockFieldChanged]") && errors.contains("branch"), errors);
+    }
+}
