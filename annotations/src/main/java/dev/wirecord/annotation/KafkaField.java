@@ -35,7 +35,8 @@ public @interface KafkaField {
     String tagged() default "";
 
     /**
-     * The field's tag. The tags of a struct run from 0 without gaps, except in a class; -1 means that the field has no tag.
+     * The field's tag. The tags of a record run from 0 without gaps. Those from 100 upward may have gaps, so that a fork
+     * can avoid Kafka's future tags; so may all tags of a class. -1 means that the field has no tag.
      *
      * @see KafkaRetired
      */

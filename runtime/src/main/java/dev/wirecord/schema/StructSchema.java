@@ -63,7 +63,7 @@ public record StructSchema(String name, Versions versions, List<FieldSchema> fie
         return fields.stream().anyMatch(FieldSchema::mapKey);
     }
 
-    /** How many tags the struct knows, whatever the version. They run from 0 without gaps, except in a class. */
+    /** How many tags the struct knows, whatever the version. They may have gaps. */
     public int tagCount() {
         return (int) fields.stream().filter(FieldSchema::hasTag).count();
     }

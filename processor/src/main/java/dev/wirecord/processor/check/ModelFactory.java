@@ -63,8 +63,20 @@ public final class ModelFactory {
                 message.type().value() == MessageType.REQUEST
                         && message.latestVersionUnstable().value(),
                 body.schema(),
-                MessageAbout.write(message.body().about(), statedDraft(message, versions, draft), message.isEvent()));
+                MessageAbout.write(
+                        message.body().about(), statedDraft(message, versions, draft), hasEventMarker(message)));
         return new MessageModel(schema, body, versions.subtract(draft).orElseThrow());
+    }
+
+    /**
+     * Returns whether the schema is marked as an event. An imported event with tag gaps needs its marker to be imported
+     * again. The others lose it, because released wire locks have them as data.
+     */
+    private static boolean hasEventMarker(MessageDeclaration message) {
+        return message.isEvent()
+                || (message.isImported()
+                        && MessageAbout.isEvent(message.body().about())
+                        && Structs.of(message).stream().anyMatch(TagCheck::hasGaps));
     }
 
     private static Versions draft(MessageDeclaration message, Versions versions) {

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.check;
 
 import dev.wirecord.logical.MessageAbout;
+import dev.wirecord.logical.Tags;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Ranges;
@@ -14,18 +15,20 @@ import dev.wirecord.schema.Versions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Tags run from 0 without gaps, and tagged fields stay within flexible, open-ended versions (KIP-482). */
+/** Low tags run from 0 without gaps, and tagged fields stay within flexible, open-ended versions (KIP-482). */
 final class TagCheck implements MessageCheck {
 
     @Override
     public void check(MessageDeclaration message, Diagnostics diagnostics) {
-        // Its schema may have been exported from classes.
-        boolean isImportedEvent =
-                message.isImported() && MessageAbout.isEvent(message.body().about());
+        // An event's schema may have been exported from classes. A generated record has been checked as its schema.
+        boolean allowsGaps = message.isImported()
+                && (message.body().element() != null
+                        || MessageAbout.isEvent(message.body().about()));
         for (StructDeclaration struct : Structs.of(message)) {
-            checkNumbers(struct, struct.allowsTagGaps() || isImportedEvent, diagnostics);
+            checkNumbers(struct, struct.allowsTagGaps() || allowsGaps, diagnostics);
             for (FieldDeclaration field : tagged(struct)) {
                 Ranges.read(message.flexible())
                         .ifPresent(flexible -> checkVersions(field, message, flexible, diagnostics));
@@ -34,7 +37,7 @@ final class TagCheck implements MessageCheck {
     }
 
     private static void checkNumbers(StructDeclaration struct, boolean allowsGaps, Diagnostics diagnostics) {
-        Map<Integer, FieldDeclaration> taken = new TreeMap<>();
+        SortedMap<Integer, FieldDeclaration> taken = new TreeMap<>();
         long next = nextTag(struct);
         // Retired fields first, so that a reused tag is reported at the new field.
         List<FieldDeclaration> fields = struct.fields().stream()
@@ -60,7 +63,7 @@ final class TagCheck implements MessageCheck {
             }
         }
         if (!allowsGaps) {
-            checkGaps(struct, taken, diagnostics);
+            checkGaps(struct, taken.headMap(Tags.FIRST_SPARSE), diagnostics);
         }
     }
 
@@ -101,6 +104,10 @@ final class TagCheck implements MessageCheck {
 
     private static List<FieldDeclaration> tagged(StructDeclaration struct) {
         return struct.fields().stream().filter(field -> field.tag().written()).toList();
+    }
+
+    static boolean hasGaps(StructDeclaration struct) {
+        return nextTag(struct) > tagged(struct).size();
     }
 
     /** Returns the tag after the highest one. A gap is not free: stored data may still have a deleted field there. */

@@ -80,7 +80,7 @@ public enum Problem implements ProblemType {
     TAG_NEGATIVE("Tag %s is negative, and tags run from 0. "
             + "Restore the released attributes, or for a new field write `tag = %s`."),
     TAG_TAKEN("Tag %s is already used by %s. Keep it on the released field, and give the new field `tag = %s`."),
-    TAG_GAP("Tag %s leaves %s unused, and Kafka's tags run from 0 without gaps. %s. "
+    TAG_GAP("Tag %s leaves %s unused, but tags below 100 must run from 0 without gaps. %s. "
             + "Write `tag = %s` only if neither tag was ever released."),
     TAG_MISSING("Tagged %s needs a tag, and none is given. "
             + "Restore the released attributes, or for a new field add `tag = %s`."),

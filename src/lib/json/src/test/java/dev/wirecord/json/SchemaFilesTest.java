@@ -137,7 +137,7 @@ class SchemaFilesTest {
             {'name': 'a', 'type': 'int8', 'versions': '0+'}                       | duplicate field a in M
             {'name': 'B', 'type': 'Inner', 'versions': '0+', 'fields': []}        | duplicate struct Inner
             {'name': 'B', 'type': 'int8', 'taggedVersions': '1+', 'tag': 0}       | duplicate tag 0 in M
-            {'name': 'B', 'type': 'int8', 'taggedVersions': '1+', 'tag': 2}       | the tags of M must be contiguous from 0, but B has tag 2
+            {'name': 'B', 'type': 'int8', 'taggedVersions': '1+', 'tag': 2}       | the tags of M below 100 must be contiguous from 0, but B has tag 2
             {'name': 'B', 'type': 'int8', 'taggedVersions': '1+', 'tag': -1}      | "tag" must be an integer from 0 to
             {'name': 'B', 'type': 'int8', 'taggedVersions': '1+'}                 | missing required attribute "tag"
             {'name': 'B', 'type': 'int8', 'versions': '1+', 'tag': 1}             | missing required attribute "taggedVersions"
@@ -147,6 +147,16 @@ class SchemaFilesTest {
         String first = "'fields': [{'name': 'A', 'type': 'Inner', 'taggedVersions': '1+', 'tag': 0, 'fields': []},\n";
 
         assertRejected(HEAD + first + field + "\n]}", 3, reason);
+    }
+
+    @Test
+    void acceptsTagGapsFrom100Upward() throws IOException {
+        Path file = Files.writeString(directory.resolve("M.json"), (HEAD + """
+                'fields': [{'name': 'A', 'type': 'int8', 'taggedVersions': '1+', 'tag': 0},
+                           {'name': 'B', 'type': 'int8', 'taggedVersions': '1+', 'tag': 100}]}
+                """).replace('\'', '"'));
+
+        assertEquals(100, SchemaFiles.read(file).fields().get(1).tag());
     }
 
     @ParameterizedTest

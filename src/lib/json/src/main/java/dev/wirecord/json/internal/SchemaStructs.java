@@ -1,5 +1,6 @@
 package dev.wirecord.json.internal;
 
+import dev.wirecord.logical.Tags;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -108,20 +109,23 @@ final class SchemaStructs {
     }
 
     private void checkTags(StructSchema struct, List<SchemaNode> declarations) {
-        int count = struct.tagCount();
+        long count = struct.fields().stream()
+                .filter(field -> field.hasTag() && field.tag() < Tags.FIRST_SPARSE)
+                .count();
         Set<Integer> tags = new HashSet<>();
         for (int i = 0; i < declarations.size(); i++) {
             FieldSchema field = struct.fields().get(i);
             if (field.hasTag() && !tags.add(field.tag())) {
                 throw declarations.get(i).error("tag", "duplicate tag " + field.tag() + " in " + struct.name());
             }
-            if (field.tag() >= count && !allowsTagGaps) {
+            if (field.tag() >= count && field.tag() < Tags.FIRST_SPARSE && !allowsTagGaps) {
                 throw declarations
                         .get(i)
                         .error(
                                 "tag",
-                                "the tags of " + struct.name() + " must be contiguous from 0, but " + field.name()
-                                        + " has tag " + field.tag());
+                                "the tags of " + struct.name() + " below " + Tags.FIRST_SPARSE
+                                        + " must be contiguous from 0, but " + field.name() + " has tag "
+                                        + field.tag());
             }
         }
     }
