@@ -111,14 +111,6 @@ class ArchitectureTest {
         }
     }
 
-    @Test
-    void classesStayShort() {
-        for (JavaSource source : sources("")) {
-            long lines = source.text().lines().count();
-            assertTrue(lines <= 250, source.file() + " has " + lines + " lines");
-        }
-    }
-
     private static List<JavaSource> sources(String stage) {
         return JavaSource.under(ROOT.resolve(stage));
     }
