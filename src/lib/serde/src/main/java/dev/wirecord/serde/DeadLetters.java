@@ -3,21 +3,32 @@ package dev.wirecord.serde;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds an encoder for a dead letter that the topic's own encoder cannot write. Some frameworks ignore the serializer's
+ * Finds an encoder for a dead letter or a retry that the topic's own encoder cannot write. Some frameworks ignore the serializer's
  * exception there, write null and commit the offset.
  */
 final class DeadLetters {
 
     private DeadLetters() {}
 
-    /** Returns an encoder without a ceiling for the value's class, or null if the topic or the class does not qualify. */
-    static <T> @Nullable ValueEncoder<T> encoder(ByTopic<ValueEncoder<T>> mapping, @Nullable String topic, T value) {
-        if (topic == null
-                || !TopicNames.holdsDeadLetters(topic)
-                || mapping.mapped().containsKey(topic)) {
+    /** Returns an encoder without a ceiling for the value's class, or null if the record or the class does not qualify. */
+    static <T> @Nullable ValueEncoder<T> encoder(
+            ByTopic<ValueEncoder<T>> mapping, @Nullable String topic, @Nullable Headers headers, T value) {
+        if (topic == null || mapping.mapped().containsKey(topic)) {
+            return null;
+        }
+        boolean isRepublished = mapping.isRepublished(topic, headers);
+        ValueEncoder<T> selected = isRepublished ? mapping.find(topic, headers) : null;
+        ValueEncoder<T> encoder = selected == null ? null : selected.forClassOf(value);
+        if (encoder != null) {
+            return encoder.withoutCeiling();
+        }
+        boolean holdsDeadLetters = TopicNames.hasDeadLetterSuffix(topic)
+                || (TopicNames.hasDeadLetterPrefix(topic) && (isRepublished || mapping.unmapped() == null));
+        if (!holdsDeadLetters) {
             return null;
         }
         // A reader of orders-dlt expects the class of orders, and could misread any other.

@@ -1,6 +1,8 @@
 package dev.wirecord.serde;
 
+import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.error.UnsupportedVersionException;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +38,27 @@ final class Failures {
                 : "";
         return new ClassCastException("Failed to serialize data" + where("for", topic) + ": expected "
                 + recordType.getName() + ", but was " + data.getClass().getTypeName() + advice);
+    }
+
+    /** Returns the warning about a value that the serializer has rejected. */
+    static String rejected(RuntimeException failure) {
+        return failure.getMessage()
+                + ". If the caller ignores this exception, as Quarkus does for retry and dead letter"
+                + " topics, the value is lost. This is logged once for each topic and cause";
+    }
+
+    /** Identifies the cause of a failure. Unlike its message, the result does not vary with the value. */
+    static String kind(RuntimeException failure, Object data) {
+        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        return data.getClass().getName() + " " + cause.getClass().getName() + " "
+                + fieldPath(cause).orElse("").replaceAll("\\[[^]]*]", "");
+    }
+
+    private static Optional<String> fieldPath(Throwable cause) {
+        if (cause instanceof InvalidValueException invalid) {
+            return invalid.fieldPath();
+        }
+        return cause instanceof UnsupportedVersionException unsupported ? unsupported.fieldPath() : Optional.empty();
     }
 
     /** Returns the warning about bytes that another serializer has produced. */

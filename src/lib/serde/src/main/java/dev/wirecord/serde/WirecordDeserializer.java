@@ -166,7 +166,7 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     private @Nullable T decode(
             @Nullable String topic, @Nullable Headers headers, byte[] array, int offset, int length) {
         ByTopic<MessageCodec<T>> mapping = codecs;
-        MessageCodec<T> codec = mapping == null ? null : mapping.find(topic);
+        MessageCodec<T> codec = mapping == null ? null : mapping.find(topic, headers);
         if (codec == null) {
             throw Failures.noClass(/* isSerializing= */ false, topic, mapping);
         }

@@ -48,8 +48,10 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
     /**
      * The config that maps topics to the record classes of values: a list of {@code topic:class} or
      * {@code topic:class:versions}. An entry also covers the topic's retry and dead letter topics, such as
-     * {@code orders-retry-0} and {@code orders-dlt}. A dead letter topic that no entry covers, such as
-     * {@code dead-letter-topic-orders}, takes every listed class. Other topics have {@link #VALUE_CLASS_CONFIG}, or else are an error.
+     * {@code orders-retry-0} and {@code orders-dlt}. Other topics have {@link #VALUE_CLASS_CONFIG}. Without that config,
+     * a record that Spring Kafka, Spring Cloud Stream or Quarkus has republished has the class of the source topic in its
+     * header, and any other record is an error. With it, the header applies only to a topic with the framework's default
+     * name, such as {@code dead-letter-topic-orders}.
      */
     public static final String VALUE_TOPICS_CONFIG = "wirecord.value.topics";
 

@@ -10,6 +10,7 @@ import java.io.Serializable;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
@@ -137,20 +138,42 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
      */
     @Override
     public byte @Nullable [] serialize(@Nullable String topic, @Nullable T data) {
+        return serialize(topic, null, data);
+    }
+
+    /**
+     * Returns the version and the body, or null for null. The headers can name the source topic of a retry or a dead
+     * letter; see {@link WirecordSerde#VALUE_TOPICS_CONFIG}. A failure is also logged, once for each topic and cause,
+     * because some frameworks discard the exception.
+     *
+     * @throws ClassCastException if the value is not of the topic's record class, as Kafka's serializers do
+     * @throws SerializationException if the value cannot be written, or the topic has no record class
+     */
+    @Override
+    public byte @Nullable [] serialize(@Nullable String topic, @Nullable Headers headers, @Nullable T data) {
         if (data == null) {
             return null;
         }
+        try {
+            return encode(topic, headers, data);
+        } catch (RuntimeException e) {
+            warnings.once(topic + " " + Failures.kind(e, data), () -> Failures.rejected(e));
+            throw e;
+        }
+    }
+
+    private byte[] encode(@Nullable String topic, @Nullable Headers headers, T data) {
         ByTopic<ValueEncoder<T>> mapping = encoders;
         if (mapping == null) {
             throw Failures.noClass(/* isSerializing= */ true, topic, null);
         }
         if (passesBytesThrough && data instanceof byte[] bytes) {
-            if (topic != null && !mapping.isKey()) {
+            if (topic != null && !mapping.isKey() && SourceHeader.of(headers).isEmpty()) {
                 warnings.once(topic, () -> TopicNames.holdsCopies(topic) ? null : Failures.alreadySerialized(topic));
             }
             return bytes;
         }
-        ValueEncoder<T> listed = mapping.find(topic);
+        ValueEncoder<T> listed = mapping.find(topic, headers);
         ValueEncoder<T> encoder = listed == null ? null : listed.forClassOf(data);
         RuntimeException failure;
         if (encoder != null) {
@@ -159,18 +182,22 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
             } catch (RuntimeException e) {
                 failure = Failures.serializing(topic, e);
             }
-        } else if (listed == null) {
+        } else if (listed == null || mapping.find(topic, null) == null) {
             failure = Failures.noClass(/* isSerializing= */ true, topic, mapping);
         } else {
             // Not wrapped: Kafka Streams lets its production exception handler skip every other exception.
             failure = Failures.wrongClass(topic, listed.recordType(), data);
         }
-        return serializeDeadLetter(mapping, topic, data, failure);
+        return serializeDeadLetter(mapping, topic, headers, data, failure);
     }
 
     private byte[] serializeDeadLetter(
-            ByTopic<ValueEncoder<T>> mapping, @Nullable String topic, T data, RuntimeException failure) {
-        ValueEncoder<T> encoder = configurable ? DeadLetters.encoder(mapping, topic, data) : null;
+            ByTopic<ValueEncoder<T>> mapping,
+            @Nullable String topic,
+            @Nullable Headers headers,
+            T data,
+            RuntimeException failure) {
+        ValueEncoder<T> encoder = configurable ? DeadLetters.encoder(mapping, topic, headers, data) : null;
         if (encoder == null) {
             throw failure;
         }

@@ -3,6 +3,7 @@ package dev.wirecord.serde;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,6 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,8 +64,8 @@ class FrameworksTest {
         assertArrayEquals(serializer.serialize("payments", paid), serializer.serialize(topic, paid));
         assertEquals(NOTED, OrderCodec.INSTANCE.decodeWithVersion(serializer.serialize(topic, NOTED)));
         assertSame(JSON, serializer.serialize(topic, JSON));
-        assertThrows(SerializationException.class, () -> serializer.serialize(topic, new Cancelled(null, "unlisted")));
         assertEquals(List.of(), warnings);
+        assertThrows(SerializationException.class, () -> serializer.serialize(topic, new Cancelled(null, "unlisted")));
     }
 
     @Test
@@ -78,6 +81,35 @@ class FrameworksTest {
     @ValueSource(strings = {"errors", "error.orders", "dead-letter-topic-", "shop-retry"})
     void anyOtherUnmappedTopicIsAnError(String topic) {
         assertThrows(SerializationException.class, () -> serializer.serialize(topic, new Payment.Paid(2)));
+    }
+
+    @Test
+    void logsARejectedValueOnceForEachTopicAndCause() {
+        for (int i = 0; i < 3; i++) {
+            Order tooLong = new Order("a".repeat(40_000 + i), 1, Optional.empty());
+            assertThrows(SerializationException.class, () -> serializer.serialize("orders", NOTED));
+            assertThrows(SerializationException.class, () -> serializer.serialize("orders", tooLong));
+            assertThrows(ClassCastException.class, () -> serializer.serialize("payments", NOTED));
+            assertThrows(SerializationException.class, () -> serializer.serialize("failed", NOTED));
+            assertThrows(SerializationException.class, () -> serializer.serialize("parked", NOTED));
+        }
+
+        assertLinesMatch(
+                List.of(
+                        ".* topic orders: .*note.* the value is lost.*",
+                        ".* topic orders: .*item.*",
+                        ".* topic payments: expected .*",
+                        ".* topic failed: no record class .*",
+                        ".* topic parked: no record class .*"),
+                warnings);
+    }
+
+    @Test
+    void bytesWithASourceHeaderPassWithoutAWarning() {
+        Headers headers = new RecordHeaders().add("dead-letter-topic", "orders".getBytes(UTF_8));
+
+        assertSame(JSON, serializer.serialize("failed", headers, JSON));
+        assertEquals(List.of(), warnings);
     }
 
     @Test
