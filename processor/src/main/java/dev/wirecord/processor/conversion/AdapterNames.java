@@ -20,6 +20,9 @@ public record AdapterNames(List<String> own, List<String> ofFirstMember) {
         for (Conversion each = outermost; each != null; each = inner(each)) {
             if (each instanceof AdapterConversion adapter) {
                 target.add(name(adapter));
+            } else if (each instanceof JdkConversion jdk && jdk.type() == JdkConversion.Type.BIG_INTEGER) {
+                // It rejects fractions, so the lock must tell it from the BigDecimal with the same bytes.
+                target.add(jdk.owner().canonicalName() + "(" + jdk.owner().canonicalName() + ")");
             } else if (each instanceof MapConversion || each instanceof StructOptional) {
                 target = names.ofFirstMember;
             }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A conversion through the program's own code to another supported type. That code may reject the field's default. */
-public sealed interface UserConversion extends Conversion permits WrapperConversion, AdapterConversion {
+/** A conversion through the program's or the JDK's code to another supported type. That code may reject the field's default. */
+public sealed interface UserConversion extends Conversion permits WrapperConversion, AdapterConversion, JdkConversion {
 
     /** Returns the conversion of the other type. */
     Conversion inner();

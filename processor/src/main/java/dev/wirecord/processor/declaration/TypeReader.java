@@ -237,7 +237,7 @@ final class TypeReader {
         if (element.getKind() != ElementKind.RECORD) {
             return ClassReader.isStruct(context, adapters, type)
                     ? records.apply(element, use.anchor())
-                    : unsupported(type);
+                    : JdkTypes.read(type, use, synthetic, adapters).orElseGet(() -> unsupported(type));
         }
         return context.annotation(element, KafkaValue.class).isPresent()
                 ? new WrapperReader(context, element).read(use, this)

@@ -11,6 +11,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -111,6 +113,10 @@ final class PlainValues {
             return constant.name();
         } else if (value instanceof Map.Entry<?, ?> entry) {
             return struct(plain, Map.of("key", entry.getKey(), "value", entry.getValue()));
+        } else if (value instanceof Date date) {
+            return map(date.toInstant(), plain);
+        } else if (value instanceof BigInteger integer) {
+            return map(new BigDecimal(integer), plain);
         } else if (value instanceof BigDecimal decimal) {
             byte[] unscaled = decimal.signum() == 0
                     ? new byte[0]

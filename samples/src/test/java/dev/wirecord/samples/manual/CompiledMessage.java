@@ -33,6 +33,7 @@ record CompiledMessage(Path directory, List<String> diagnostics) {
             import java.math.*;
             import java.net.URI;
             import java.nio.*;
+            import java.sql.Timestamp;
             import java.time.*;
             import java.util.*;
 
