@@ -11,7 +11,8 @@ import java.lang.annotation.Target;
  * declaration order do not affect the bytes.
  *
  * <p>Enum codes are distinct numbers that fit an int8, or the type set with {@link KafkaEnum}. The codes of a sealed
- * interface's records are tags: they run from 0 without gaps.
+ * interface's records are tags: they run from 0 without gaps, except in an event {@linkplain KafkaEvent#byName by name},
+ * where they are optional.
  *
  * <pre>{@code
  * enum Status { @KafkaCode(0) NEW, @KafkaCode(1) PAID }

@@ -16,14 +16,15 @@ import java.lang.annotation.Target;
  *   <li>{@code Instant} and {@code Duration} keep their nanoseconds.
  * </ul>
  *
- * <p>Serializers need no version for an event. To add a field to a released event, give it a tag:
+ * <p>Serializers need no version for an event. Use {@link #byName} for the values of a topic. Without it, fields are
+ * identified by position, and a field that is added to a released event needs a tag:
  *
  * <pre>{@code
  * @KafkaEvent
  * record Order(Long id, String source, int count, @KafkaField(tag = 0) String note) {}
  * }</pre>
  *
- * <p>For several event types in one topic, annotate a sealed interface of records or classes, each with a {@link KafkaCode}. Its schema
+ * <p>For several event types in one topic, annotate a sealed interface of records or classes; unless it is stored by name, each needs a {@link KafkaCode}. Its schema
  * and bytes are those of a record with one required component, {@code value}, of that interface.
  *
  * <p>An event may be or contain a concrete class, such as a bean or a Lombok class. Its non-static, non-transient fields,
@@ -41,6 +42,23 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.TYPE)
 public @interface KafkaEvent {
+
+    /**
+     * Returns whether each field, at every depth, is identified by its name instead of its position. Fields can then be
+     * added, removed, reordered and boxed without annotations, and copies of a class agree on the fields that they share.
+     * It cannot be changed after a release.
+     *
+     * <p>Every field is a tagged field, whose tag is derived from the letters and digits of its name, ignoring case. The
+     * name is {@link KafkaField#name}, or else that in a {@code @JsonProperty}, or else the Java name; a boolean {@code
+     * isActive} is {@code Active}. A sealed case without a {@link KafkaCode} gets the tag of its name too.
+     *
+     * <p>Null is omitted, and every other value is written. A missing reference reads as null. A missing primitive keeps
+     * its initializer if it has a setter or is assigned directly, and is otherwise zero. {@link KafkaField#defaultValue}
+     * and {@code nullable = "none"} change only what a missing field reads as.
+     *
+     * <p>A new or removed field changes the bytes of rewritten values, so do not use this for keys.
+     */
+    boolean byName() default false;
 
     /** Returns the versions that the codec reads and writes, such as {@code "1-3"}. */
     String versions() default "1";

@@ -253,6 +253,16 @@ public final class Conversions {
         return new DecodedSet<>(set);
     }
 
+    /** Returns an unmodifiable set of structs in the order of {@code elements}. Equal ones merge into the first. */
+    public static <E> Set<E> toMergedSet(List<E> elements) {
+        HashCollisions.check(elements);
+        Map<E, Boolean> set = new LinkedHashMap<>(capacity(elements));
+        for (int i = 0; i < elements.size(); i++) {
+            set.put(elements.get(i), true);
+        }
+        return new DecodedSet<>(set);
+    }
+
     /** Returns an unmodifiable map in the order of {@code keys}, and rejects duplicate keys. */
     public static <K, V> Map<K, V> toMap(List<K> keys, List<V> values) {
         HashCollisions.check(keys);

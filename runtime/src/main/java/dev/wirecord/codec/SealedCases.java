@@ -2,6 +2,7 @@ package dev.wirecord.codec;
 
 import dev.wirecord.io.Output;
 import dev.wirecord.type.TaggedFields;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +17,16 @@ public final class SealedCases {
     private final Class<?> type;
     private final IdentityHashMap<Class<?>, Integer> codes;
 
-    private SealedCases(String struct, Class<?> type, Class<?>[] cases) {
+    private final int[] sortedCodes;
+
+    private SealedCases(String struct, Class<?> type, int[] sortedCodes, Class<?>[] cases) {
+        this.sortedCodes = sortedCodes;
         this.struct = struct;
         this.type = type;
         // A sparse table, because each collision is a branch that depends on the case.
         this.codes = new IdentityHashMap<>(4 * cases.length);
-        for (int code = 0; code < cases.length; code++) {
-            codes.put(cases[code], code);
+        for (int i = 0; i < cases.length; i++) {
+            codes.put(cases[i], sortedCodes[i]);
         }
     }
 
@@ -33,7 +37,23 @@ public final class SealedCases {
      * @param cases its classes, in the order of their codes
      */
     public static SealedCases of(String struct, Class<?> type, Class<?>... cases) {
-        return new SealedCases(struct, type, cases);
+        int[] codes = new int[cases.length];
+        Arrays.setAll(codes, index -> index);
+        return new SealedCases(struct, type, codes, cases);
+    }
+
+    /**
+     * Creates the table of a sealed interface whose codes have gaps.
+     *
+     * @param codes the codes of {@code cases}, in ascending order
+     */
+    public static SealedCases of(String struct, Class<?> type, int[] codes, Class<?>... cases) {
+        return new SealedCases(struct, type, codes.clone(), cases);
+    }
+
+    /** Returns whether a case has this code. */
+    public boolean hasCode(int code) {
+        return Arrays.binarySearch(sortedCodes, code) >= 0;
     }
 
     /** Returns the code of a value's class, or -1 if it has none or the value is null. */
@@ -54,7 +74,9 @@ public final class SealedCases {
     /** Writes the content of a {@code @KafkaUnknown} record, and returns the index after it. */
     public int putUnknown(Output out, int at, TaggedFields unknown) {
         requireOne(unknown.size());
-        return unknown.put(out, out.putUnsignedVarint(at, 1), codes.size());
+        int code = unknown.iterator().next().tag();
+        // A range of known tags that covers the code rejects it.
+        return unknown.put(out, out.putUnsignedVarint(at, 1), hasCode(code) ? code + 1 : 0);
     }
 
     /** Checks the number of known and unknown cases that have been read. */

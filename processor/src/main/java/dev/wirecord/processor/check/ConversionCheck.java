@@ -24,7 +24,7 @@ final class ConversionCheck implements MessageCheck {
             for (FieldDeclaration field : struct.fields()) {
                 Versions versions = reached.range(struct, field.versions());
                 if (field.tag().value() >= 0 || field.after().written() || !versions.contains(around)) {
-                    checkDefault(field, diagnostics);
+                    checkDefault(field.declared(), diagnostics);
                 }
                 if (field.type().conversion().logicalType().kind() == Kind.UNION) {
                     checkFlexible(field, versions.intersect(around), message, diagnostics);
@@ -71,7 +71,7 @@ final class ConversionCheck implements MessageCheck {
                 .conversion()
                 .whyNoDefault(text)
                 .or(() -> nested.stream()
-                        .flatMap(each -> whyNoDefault(each).stream())
+                        .flatMap(each -> whyNoDefault(each.declared()).stream())
                         .findFirst());
     }
 

@@ -27,7 +27,8 @@ final class DefaultCheck implements MessageCheck {
     }
 
     static void check(StructDeclaration struct, Diagnostics diagnostics) {
-        for (FieldDeclaration field : struct.fields()) {
+        for (FieldDeclaration each : struct.fields()) {
+            FieldDeclaration field = each.declared();
             if (field.defaultValue().value() != null && field.type().carrier() != Carrier.NONE) {
                 checkField(field, diagnostics);
             }

@@ -41,7 +41,10 @@ public final class ModelFactory {
 
     private final boolean isData;
 
-    private ModelFactory(StructVersions reached, boolean isData) {
+    private final boolean isByName;
+
+    private ModelFactory(StructVersions reached, boolean isData, boolean isByName) {
+        this.isByName = isByName;
         this.reached = reached;
         this.isData = isData;
     }
@@ -49,7 +52,8 @@ public final class ModelFactory {
     /** The model of a message. */
     public static MessageModel message(MessageDeclaration message) {
         boolean isData = message.type().value() == MessageType.DATA;
-        StructModel body = new ModelFactory(new StructVersions(message), isData).structModel(message.body(), null);
+        StructModel body = new ModelFactory(new StructVersions(message), isData, message.isByName())
+                .structModel(message.body(), null);
         Versions versions = Versions.parse(message.versions().value());
         Versions draft = draft(message, versions);
         MessageSchema schema = new MessageSchema(
@@ -96,7 +100,7 @@ public final class ModelFactory {
 
     /** The model of a record that occurs in messages. */
     public static StructModel struct(StructDeclaration struct) {
-        return new ModelFactory(null, /* isData= */ false).structModel(struct, null);
+        return new ModelFactory(null, /* isData= */ false, /* isByName= */ false).structModel(struct, null);
     }
 
     private StructModel structModel(StructDeclaration struct, @Nullable DirectStruct direct) {
@@ -157,7 +161,8 @@ public final class ModelFactory {
                 struct,
                 owner.retired().contains(field),
                 isData && !isImported && rejectsNull(field, schema) && hasEnded(schema, owner),
-                owner.isSealedEvent());
+                owner.isSealedEvent(),
+                field.required() == null ? null : fieldModel(field.declared(), owner));
     }
 
     private static boolean rejectsNull(FieldDeclaration field, FieldSchema schema) {
@@ -194,7 +199,7 @@ public final class ModelFactory {
         return schema.build();
     }
 
-    private static SourceFacts sourceFacts(FieldDeclaration field, StructDeclaration owner) {
+    private SourceFacts sourceFacts(FieldDeclaration field, StructDeclaration owner) {
         if (owner.retired().contains(field)) {
             return SourceFacts.OF_RETIRED;
         }
@@ -210,6 +215,8 @@ public final class ModelFactory {
                 field.logicalType().isSet()
                         && field.struct() != null
                         && !field.struct().synthetic()
+                        // Such elements merge, so tools must not reject them.
+                        && !isByName
                         && dropsTags(field.struct()));
     }
 

@@ -76,7 +76,7 @@ final class RecordShapeCheck implements MessageCheck {
 
     private static void requireRoom(StructDeclaration struct, Diagnostics diagnostics) {
         int width = struct.components().stream()
-                .map(KafkaTypes::named)
+                .map(field -> KafkaTypes.named(field.declared()))
                 .mapToInt(type -> type.equals("long") || type.equals("double") ? 2 : 1)
                 .sum();
         if (width > WIDEST) {

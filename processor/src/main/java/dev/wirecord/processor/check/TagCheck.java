@@ -2,6 +2,7 @@ package dev.wirecord.processor.check;
 
 import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.logical.Tags;
+import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Ranges;
@@ -10,6 +11,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.diagnostic.TypeProblem;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
 import java.util.Comparator;
@@ -28,7 +30,11 @@ final class TagCheck implements MessageCheck {
                 && (message.body().element() != null
                         || MessageAbout.isEvent(message.body().about()));
         for (StructDeclaration struct : Structs.of(message)) {
-            checkNumbers(struct, struct.allowsTagGaps() || allowsGaps, diagnostics);
+            checkNumbers(
+                    struct,
+                    message.isByName(),
+                    struct.allowsTagGaps() || allowsGaps || message.isByName(),
+                    diagnostics);
             for (FieldDeclaration field : tagged(struct)) {
                 Ranges.read(message.flexible())
                         .ifPresent(flexible -> checkVersions(field, message, flexible, diagnostics));
@@ -36,7 +42,8 @@ final class TagCheck implements MessageCheck {
         }
     }
 
-    private static void checkNumbers(StructDeclaration struct, boolean allowsGaps, Diagnostics diagnostics) {
+    private static void checkNumbers(
+            StructDeclaration struct, boolean isByName, boolean allowsGaps, Diagnostics diagnostics) {
         SortedMap<Integer, FieldDeclaration> taken = new TreeMap<>();
         long next = nextTag(struct);
         // Retired fields first, so that a reused tag is reported at the new field.
@@ -57,7 +64,15 @@ final class TagCheck implements MessageCheck {
                 diagnostics.report(field.tag().anchor(), Problem.TAG_NEGATIVE, tag, next++);
             } else {
                 FieldDeclaration other = taken.putIfAbsent(tag, field);
-                if (other != null) {
+                if (other != null && isByName) {
+                    diagnostics.report(
+                            field.tag().anchor(),
+                            TypeProblem.BY_NAME_TAG,
+                            other.component(),
+                            field.component(),
+                            tag,
+                            "@KafkaField(tag = " + DerivedTags.alternative(field.component()) + ")");
+                } else if (other != null) {
                     diagnostics.report(field.tag().anchor(), Problem.TAG_TAKEN, tag, other.component(), next++);
                 }
             }

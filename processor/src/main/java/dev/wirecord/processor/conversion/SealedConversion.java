@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  * A sealed interface as a synthetic struct with one tagged nullable field for each record, exactly one of which is set.
  *
  * @param cases the records, in the order of their codes
+ * @param codes their codes, in ascending order
  * @param fallback the {@code @KafkaUnknown} record and its component, if there is one
  */
 public record SealedConversion(
-        ClassName javaType, List<Case> cases, @Nullable Case fallback) implements IdentityStruct {
+        ClassName javaType,
+        List<Case> cases,
+        List<Integer> codes,
+        @Nullable Case fallback) implements IdentityStruct {
 
     /** The component of the synthetic struct that holds unknown cases. */
     public static final String UNKNOWN = "unknownCases";
@@ -28,6 +32,11 @@ public record SealedConversion(
 
     /** A record, and the component that holds its data. */
     public record Case(ClassName type, String component) {}
+
+    /** Returns whether the codes run from 0 without gaps. */
+    public boolean isContiguous() {
+        return codes.get(codes.size() - 1) == codes.size() - 1;
+    }
 
     /** Emits a placeholder: no value has no case, and the checks reject a field that would need one. */
     @Override
@@ -47,10 +56,10 @@ public record SealedConversion(
 
     @Override
     public LogicalType logicalType() {
-        SortedMap<Integer, String> codes = new TreeMap<>();
-        cases.forEach(each -> codes.put(codes.size(), each.type().simpleName()));
+        SortedMap<Integer, String> names = new TreeMap<>();
+        cases.forEach(each -> names.put(codes.get(names.size()), each.type().simpleName()));
         return LogicalType.of(Kind.UNION)
-                .withCodes(codes)
+                .withCodes(names)
                 .withUnknown(fallback == null ? Unknown.REJECTED : Unknown.PRESERVED);
     }
 

@@ -12,8 +12,9 @@ import java.util.Set;
  * A {@code Set} of structs as a list. The order depends on the bytes of the version, so the write method sorts it.
  *
  * @param list the conversion of a list of the same elements
+ * @param merges whether elements that decode as equal merge, instead of being rejected
  */
-public record StructSetConversion(TypeName javaType, Conversion list) implements Conversion {
+public record StructSetConversion(TypeName javaType, Conversion list, boolean merges) implements Conversion {
 
     @Override
     public TypeName wireType() {
@@ -27,7 +28,8 @@ public record StructSetConversion(TypeName javaType, Conversion list) implements
 
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
-        return CodeBlock.of("$T.toSet($L)", CodeScope.CONVERSIONS, list.fromWire(wire, scope));
+        return CodeBlock.of(
+                "$T.$L($L)", CodeScope.CONVERSIONS, merges ? "toMergedSet" : "toSet", list.fromWire(wire, scope));
     }
 
     @Override

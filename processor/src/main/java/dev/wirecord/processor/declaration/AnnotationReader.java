@@ -2,10 +2,13 @@ package dev.wirecord.processor.declaration;
 
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
@@ -20,7 +23,14 @@ public final class AnnotationReader {
     private final Element element;
     private final AnnotationMirror mirror;
 
+    private final Set<String> hidden;
+
     private AnnotationReader(Element element, AnnotationMirror mirror) {
+        this(element, mirror, Set.of());
+    }
+
+    private AnnotationReader(Element element, AnnotationMirror mirror, Set<String> hidden) {
+        this.hidden = hidden;
         this.element = element;
         this.mirror = mirror;
     }
@@ -41,13 +51,20 @@ public final class AnnotationReader {
         return new AnnotationReader(element, null);
     }
 
+    /** Returns a reader in which these attributes are absent too. */
+    AnnotationReader without(Collection<String> attributes) {
+        Set<String> all = new HashSet<>(hidden);
+        all.addAll(attributes);
+        return new AnnotationReader(element, mirror, all);
+    }
+
     /** Whether a value names something that does not exist, or not yet. Javac reports it if it never does. */
     public boolean isUnresolved() {
         return mirror != null && mirror.getElementValues().values().stream().anyMatch(AnnotationReader::isUnresolved);
     }
 
     /** For a constant that it cannot resolve, javac returns a string. Unlike a real one, it prints without quotes. */
-    private static boolean isUnresolved(AnnotationValue value) {
+    static boolean isUnresolved(AnnotationValue value) {
         return value.getValue() instanceof List<?> values
                 ? values.stream().anyMatch(each -> isUnresolved((AnnotationValue) each))
                 : value.toString().equals("<error>");
@@ -153,7 +170,7 @@ public final class AnnotationReader {
     }
 
     private AnnotationValue written(String name) {
-        if (mirror == null) {
+        if (mirror == null || hidden.contains(name)) {
             return null;
         }
         for (Map.Entry<? extends ExecutableElement, ? extends AnnotationValue> each :

@@ -62,7 +62,7 @@ final class ClassReader {
                 .read()
                 .map(access -> {
                     List<FieldDeclaration> fields = hierarchy.storedFields().stream()
-                            .map(this::field)
+                            .map(field -> field(field, type))
                             .sorted(BY_NAME)
                             .toList();
                     return new StructMembers(fields, retired(hierarchy, fields), access);
@@ -70,13 +70,13 @@ final class ClassReader {
                 .orElse(INVALID);
     }
 
-    private FieldDeclaration field(VariableElement field) {
+    private FieldDeclaration field(VariableElement field, TypeElement type) {
         TypeElement owner = (TypeElement) Objects.requireNonNull(field.getEnclosingElement());
         String about = ParamDocs.parse(
                         context.elements().getDocComment(field),
                         reference -> PlainJavadoc.constant(context.elements(), owner, reference))
                 .description();
-        return components.read(field, field.getSimpleName().toString(), about);
+        return components.read(field, type, field.getSimpleName().toString(), about);
     }
 
     /** Returns the retired fields of the hierarchy, each after the untagged field that precedes it by name. */

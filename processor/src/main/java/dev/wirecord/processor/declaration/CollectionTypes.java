@@ -62,7 +62,7 @@ final class CollectionTypes {
         if (element.carrier() == Carrier.STRUCT && isElement(element)) {
             ClassChecks.checkSetElement(context, element, use);
             JavaType list = listOf(element);
-            return list.convertedBy(new StructSetConversion(name, list.conversion()));
+            return list.convertedBy(new StructSetConversion(name, list.conversion(), context.isByName()));
         }
         if (!isKey(element)) {
             return JavaType.unsupported(name, keyHint(element, TypeHints.wrapInRecord(element)));

@@ -7,10 +7,14 @@ import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.Versions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.RecordComponentElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a record component as the plain Kafka field that its Java type is a view of. */
 final class ComponentReader {
@@ -33,36 +37,132 @@ final class ComponentReader {
         return read(component, name, docs.param(name));
     }
 
-    /** Reads a component, or the field of a class, that diagnostics call {@code label}. */
-    FieldDeclaration read(Element component, String label, String about) {
-        String name = component.getSimpleName().toString();
+    /** Reads a component that diagnostics call {@code label}. */
+    FieldDeclaration read(RecordComponentElement component, String label, String about) {
+        return read(component, (TypeElement) Objects.requireNonNull(component.getEnclosingElement()), label, about);
+    }
+
+    /** Reads a component, or a field that the class {@code owner} declares or inherits. */
+    FieldDeclaration read(Element component, TypeElement owner, String label, String about) {
         Element field = RecordElements.fieldBehind(component);
-        AnnotationReader annotation = context.annotation(field, KafkaField.class);
-        Located<String> kafkaName = annotation.text("name", TypeNames.fieldName(name));
-        TypeUse use = new TypeUse(field, kafkaName.value(), annotation);
-        JavaType read =
+        AnnotationReader written = context.annotation(field, KafkaField.class);
+        AnnotationReader annotation = context.isByName() ? withoutEncodings(written, label) : written;
+        Located<String> name = name(annotation, field, owner);
+        TypeUse use = new TypeUse(field, name.value(), annotation);
+        JavaType type =
                 types.withAdapter(annotation, component.asType(), reader -> reader.read(component.asType(), use));
-        FieldRanges ranges = new FieldRanges(annotation, versions, flexible);
+        Located<Integer> tag = annotation.number("tag", -1);
+        if (!context.isByName() || type.carrier() == Carrier.TAGGED_FIELDS) {
+            return lower(new Source(component, label, about, name, tag, use), annotation, type, null);
+        }
+        tag = tag.written() ? tag : new Located<>(DerivedTags.of(name.value()), use.anchor(), true);
+        return lowerByName(new Source(component, label, about, name, tag, use), annotation, type);
+    }
+
+    /** The facts of a component that do not depend on how its type is lowered. */
+    private record Source(
+            Element component, String label, String about, Located<String> name, Located<Integer> tag, TypeUse use) {}
+
+    private Located<String> name(AnnotationReader annotation, Element field, TypeElement owner) {
+        boolean isProperty = context.isByName() && !annotation.text("name", "").written();
+        return annotation.text(
+                "name",
+                isProperty && field instanceof VariableElement variable
+                        ? PropertyNames.of(context, variable, owner)
+                        : TypeNames.fieldName(field.getSimpleName().toString()));
+    }
+
+    /** Hides the attributes that would give a field other bytes than it has in a copy of its class. */
+    private AnnotationReader withoutEncodings(AnnotationReader annotation, String label) {
+        List<String> ignored = new ArrayList<>(List.of("absent", "flexible", "tagged"));
+        if (!List.of("none", "0+", "1+")
+                .contains(annotation.text("nullable", "none").value())) {
+            ignored.add("nullable");
+        }
+        for (String attribute : ignored) {
+            Located<String> value = annotation.text(attribute, "");
+            if (value.written()) {
+                context.report(value.anchor(), TypeProblem.BY_NAME_ATTRIBUTE, attribute, label);
+            }
+        }
+        return annotation.without(ignored);
+    }
+
+    /** Lowers a field to its nullable form, and keeps its declared form if a missing value must not read as null. */
+    private FieldDeclaration lowerByName(Source source, AnnotationReader annotation, JavaType type) {
+        boolean isRequired = type.isPrimitive()
+                || annotation.text("nullable", "").value().equals("none")
+                || !annotation.text("defaultValue", "null").value().equals("null");
+        if (!isRequired || !type.isSupported() || type.isOptional()) {
+            return lower(source, annotation, type, null);
+        }
+        FieldDeclaration required = declare(
+                source,
+                annotation,
+                type,
+                annotation.without(List.of("nullable")).text("nullable", "none"),
+                annotation.text("defaultValue", null),
+                null);
+        if (!Ranges.read(required.versions()).orElse(Versions.ALL).contains(versions)) {
+            context.report(
+                    required.versions().anchor(),
+                    TypeProblem.BY_NAME_VERSIONS,
+                    source.label(),
+                    required.versions().value(),
+                    type.isPrimitive()
+                            ? "Declare it as " + TypeNames.simple(type.name().box())
+                            : "Remove `nullable` and `defaultValue`");
+        }
+        JavaType boxed = type.isPrimitive() ? types.optional(type.name().box(), type, source.use()) : type;
+        return lower(source, annotation.without(List.of("nullable", "defaultValue")), boxed, required);
+    }
+
+    /** Applies an event's defaults, and the encoding of an optional to a nullable type that Kafka has no null for. */
+    private FieldDeclaration lower(
+            Source source, AnnotationReader annotation, JavaType read, @Nullable FieldDeclaration required) {
         boolean impliesNull = context.isEvent() && read.isPlainReference();
         Located<String> nullable = annotation.text("nullable", impliesNull ? "0+" : "none");
-        Located<String> defaultValue =
-                annotation.text("defaultValue", impliesNull && ranges.impliesNullDefault(nullable) ? "null" : null);
-        if (read.isOptionalIfNullable() && !nullable.value().equals("none")) {
-            read = types.optional(read.name(), read, use);
-        }
+        boolean isNullByDefault =
+                impliesNull && new FieldRanges(annotation, versions, flexible).impliesNullDefault(nullable);
+        JavaType type = read.isOptionalIfNullable() && !nullable.value().equals("none")
+                ? types.optional(read.name(), read, source.use())
+                : read;
+        checkAbsent(type, source.use());
+        return declare(
+                source,
+                annotation,
+                type,
+                nullable,
+                annotation.text("defaultValue", isNullByDefault ? "null" : null),
+                required);
+    }
+
+    private FieldDeclaration declare(
+            Source source,
+            AnnotationReader annotation,
+            JavaType read,
+            Located<String> nullable,
+            Located<String> defaultValue,
+            @Nullable FieldDeclaration required) {
+        Element component = source.component();
+        TypeUse use = source.use();
+        FieldRanges ranges = new FieldRanges(annotation, versions, flexible);
         // One compiler has the annotations of the type at the component, another at the field.
-        JavaType type = read.named(Nullness.annotated(read.name(), List.of(component.asType(), field.asType())));
-        checkAbsent(read, use);
+        JavaType type = read.named(Nullness.annotated(
+                read.name(),
+                List.of(
+                        component.asType(),
+                        RecordElements.fieldBehind(component).asType())));
         return new FieldDeclaration(
-                label,
+                source.label(),
                 use.anchor(),
                 type,
                 type.struct(),
-                kafkaName,
+                source.name(),
                 ranges.versions(),
                 ranges.flexible(),
                 ranges.tagged(),
-                annotation.number("tag", -1),
+                source.tag(),
                 type.isOptional()
                         ? nullableOfOptional(nullable, ranges, type, use)
                         : ranges.nullable(nullable, "null".equals(defaultValue.value()) && !isRecords(type, use)),
@@ -72,10 +172,11 @@ final class ComponentReader {
                 use.wireType(),
                 use.entityType(),
                 annotation.text("after", null),
-                about,
+                source.about(),
                 context.isImported(Objects.requireNonNull(component.getEnclosingElement()))
                         ? null
-                        : type.conversion().logicalType());
+                        : type.conversion().logicalType(),
+                required);
     }
 
     /** Returns whether the field holds record batches, which are null by default whatever their nullable versions. */

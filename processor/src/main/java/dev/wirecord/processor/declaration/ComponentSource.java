@@ -40,7 +40,7 @@ public final class ComponentSource {
         AnnotationReader.of(field.anchor().element(), KafkaField.class)
                 .values()
                 .forEach((attribute, value) -> attributes.put(attribute, literal(value)));
-        String type = TypeNames.simple(field.type().name()).strip();
+        String type = TypeNames.simple(field.declared().type().name()).strip();
         return new ComponentSource(attributes, type, field.component().replaceFirst(".*\\.", ""));
     }
 

@@ -7,6 +7,7 @@ import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.Versions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A component of a record, as written. Ranges are texts that nobody has read yet.
@@ -29,6 +30,8 @@ import dev.wirecord.schema.Versions;
  * @param after for a retired field, the untagged component before it; null where none was written
  * @param about the component's documentation
  * @param logicalType what the values mean; null if the field is from a schema file, whose {@code about} has the type
+ * @param required if the field is nullable on the wire but never null in Java, as a primitive in an event by name, the
+ *     field as it is declared; a missing value reads as its default. Otherwise null
  */
 public record FieldDeclaration(
         String component,
@@ -48,7 +51,13 @@ public record FieldDeclaration(
         Located<EntityType> entityType,
         Located<String> after,
         String about,
-        LogicalType logicalType) {
+        LogicalType logicalType,
+        @Nullable FieldDeclaration required) {
+
+    /** Returns the field with the Java type and the default that it is declared with. */
+    public FieldDeclaration declared() {
+        return required == null ? this : required;
+    }
 
     /** Returns whether the field is tagged in all of its versions. */
     public boolean isAlwaysTagged() {
@@ -83,6 +92,7 @@ public record FieldDeclaration(
                 entityType,
                 position,
                 documentation,
-                logicalType);
+                logicalType,
+                required);
     }
 }

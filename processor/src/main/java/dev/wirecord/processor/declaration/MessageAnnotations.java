@@ -35,6 +35,11 @@ public final class MessageAnnotations {
         return AnnotationReader.of(type, KafkaEvent.class).isPresent();
     }
 
+    /** Returns whether the type has {@code @KafkaEvent(byName = true)}. */
+    static boolean isByName(Element type) {
+        return AnnotationReader.of(type, KafkaEvent.class).flag("byName").value();
+    }
+
     /** Returns whether the type is a sealed interface with {@code @KafkaEvent}. */
     public static boolean isSealedEvent(TypeElement type) {
         return SealedReader.isSealedInterface(type) && isEvent(type);

@@ -33,6 +33,11 @@ public record MessageDeclaration(
         return body.element() != null && MessageAnnotations.isEvent(body.element());
     }
 
+    /** Returns whether the message is an event whose fields have been given the tags of their names. */
+    public boolean isByName() {
+        return body.element() != null && MessageAnnotations.isByName(body.element());
+    }
+
     /** Returns whether Kafka's generator adds a suffix to the class of such a message, so that a struct may have its name. */
     public static boolean isNamedApart(MessageType type) {
         return type == MessageType.REQUEST || type == MessageType.RESPONSE || type == MessageType.HEADER;

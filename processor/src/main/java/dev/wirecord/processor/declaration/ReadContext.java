@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.annotation.processing.Generated;
+import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
@@ -32,6 +33,7 @@ final class ReadContext {
     private final Set<TypeElement> open = new HashSet<>();
     private final Set<TypeElement> lombokClasses = new HashSet<>();
     private final boolean isEvent;
+    private final boolean isByName;
     private boolean unresolved;
 
     ReadContext(Elements elements, Diagnostics diagnostics, TypeElement root) {
@@ -39,11 +41,17 @@ final class ReadContext {
         this.diagnostics = diagnostics;
         this.root = root;
         this.isEvent = MessageAnnotations.isEvent(root);
+        this.isByName = MessageAnnotations.isByName(root);
     }
 
     /** Returns whether the outermost record is an event, which changes the defaults at every depth. */
     boolean isEvent() {
         return isEvent;
+    }
+
+    /** Returns whether the outermost record is an event that identifies the fields at every depth by name. */
+    boolean isByName() {
+        return isByName;
     }
 
     /** Returns the annotation that declares a record as a message; all values are absent if it has none. */
@@ -85,6 +93,11 @@ final class ReadContext {
         boolean isError = type.getKind() == TypeKind.ERROR;
         unresolved |= isError;
         return isError;
+    }
+
+    /** Notes an annotation value if it names a constant that does not exist yet. */
+    void noteUnresolved(AnnotationValue value) {
+        unresolved |= AnnotationReader.isUnresolved(value);
     }
 
     boolean isUnresolved() {

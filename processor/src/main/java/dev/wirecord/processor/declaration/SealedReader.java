@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaUnknown;
+import dev.wirecord.logical.Tags;
 import dev.wirecord.processor.conversion.SealedConversion;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.diagnostic.TypeProblem;
@@ -56,7 +57,7 @@ final class SealedReader {
         List<FieldDeclaration> fields = new ArrayList<>();
         List<SealedConversion.Case> cases = new ArrayList<>();
         table.members().forEach((code, record) -> {
-            String component = component(record, taken);
+            String component = component(table.name(record), taken);
             fields.add(synthetic.tagged(component, records.apply(record, use.anchor()), use, code, about));
             cases.add(new SealedConversion.Case(ClassName.get(record), component));
         });
@@ -67,7 +68,10 @@ final class SealedReader {
                 ""));
         JavaType struct = synthetic.struct(name.simpleName(), use, fields);
         return struct.convertedBy(new SealedConversion(
-                name, cases, table.fallback().map(SealedReader::fallback).orElse(null)));
+                name,
+                cases,
+                List.copyOf(table.members().keySet()),
+                table.fallback().map(SealedReader::fallback).orElse(null)));
     }
 
     private static SealedConversion.Case fallback(TypeElement record) {
@@ -76,8 +80,8 @@ final class SealedReader {
                 record.getRecordComponents().get(0).getSimpleName().toString());
     }
 
-    private static String component(TypeElement record, Set<String> taken) {
-        String field = TypeNames.kafkaName(record.getSimpleName().toString());
+    private static String component(String name, Set<String> taken) {
+        String field = TypeNames.kafkaName(name);
         String component = Character.toLowerCase(field.charAt(0)) + field.substring(1);
         while (ReservedNames.isComponent(component) || !taken.add(component)) {
             component += "Case";
@@ -95,12 +99,13 @@ final class SealedReader {
                 .map(each -> (TypeElement) ((DeclaredType) each).asElement())
                 .sorted(Comparator.comparing(each -> each.getQualifiedName().toString()))
                 .toList();
-        if (!checkShape(permitted, use, allowsClasses)) {
+        boolean isByName = context.isByName() || (isAlone() && !hasLowCode(permitted));
+        if (!checkShape(permitted, use, allowsClasses, isByName)) {
             return Optional.empty();
         }
-        CodeTable<TypeElement> table = new CodeTable<>(context, permitted);
+        CodeTable<TypeElement> table = new CodeTable<>(context, permitted, isByName);
         if (table.isValid()) {
-            checkGaps(table);
+            checkGaps(table, isByName);
         }
         table.fallback()
                 .filter(record -> !keepsTaggedFields(record))
@@ -111,7 +116,18 @@ final class SealedReader {
         return Optional.of(table).filter(CodeTable::isValid);
     }
 
-    private boolean checkShape(List<TypeElement> permitted, SourceAnchor use, boolean allowsClasses) {
+    /** Returns whether the interface is checked outside any message, so that an event by name may yet use it. */
+    private boolean isAlone() {
+        return type.equals(context.root()) && !context.isEvent();
+    }
+
+    private boolean hasLowCode(List<TypeElement> permitted) {
+        return permitted.stream()
+                .map(each -> context.annotation(each, KafkaCode.class).number("value", -1))
+                .anyMatch(code -> code.written() && code.value() < Tags.FIRST_SPARSE);
+    }
+
+    private boolean checkShape(List<TypeElement> permitted, SourceAnchor use, boolean allowsClasses, boolean isByName) {
         Optional<TypeElement> other = permitted.stream()
                 .filter(each ->
                         each.getKind() != ElementKind.RECORD && !(allowsClasses && ClassHierarchy.isConcrete(each)))
@@ -121,14 +137,24 @@ final class SealedReader {
                     use,
                     other.get().getSimpleName()
                             + (allowsClasses ? " is neither a record nor a concrete class" : " is not a record"),
-                    (allowsClasses ? "Permit only such types, with @KafkaCode" : "Permit only records with @KafkaCode")
+                    (allowsClasses
+                                    ? "Permit only such types" + (context.isByName() ? "" : ", with @KafkaCode")
+                                    : "Permit only records with @KafkaCode")
                             + (MessageAnnotations.isEvent(type) ? "" : ", or write `adapter = ...` on the field"));
         }
         if (!type.getTypeParameters().isEmpty()) {
             return reject(use, "it is generic", "Remove its type parameters");
         }
-        if (permitted.stream()
-                .noneMatch(each -> context.annotation(each, KafkaCode.class).isPresent())) {
+        if (isByName
+                && permitted.stream()
+                        .allMatch(each ->
+                                context.annotation(each, KafkaUnknown.class).isPresent())) {
+            return reject(use, "it has no case that can be written", "Add one without @KafkaUnknown");
+        }
+        if (!isByName
+                && permitted.stream()
+                        .noneMatch(each ->
+                                context.annotation(each, KafkaCode.class).isPresent())) {
             return reject(use, "it has no codes", "Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its records");
         }
         return permitted.size() <= MAX_CASES
@@ -143,14 +169,14 @@ final class SealedReader {
         return false;
     }
 
-    private void checkGaps(CodeTable<TypeElement> table) {
+    private void checkGaps(CodeTable<TypeElement> table, boolean isByName) {
         int count = table.members().size();
         Deque<Integer> missing = IntStream.range(0, count)
                 .boxed()
                 .filter(code -> !table.members().containsKey(code))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         table.members().forEach((code, record) -> {
-            if (code < 0 || code >= count) {
+            if (code < 0 || (code >= count && !isByName)) {
                 table.reject(table.code(record).anchor(), TypeProblem.CODE_GAP, type.getSimpleName(), missing.remove());
             }
         });

@@ -155,7 +155,8 @@ final class SyntheticStructs {
                 use.entityType(),
                 implied(null, use),
                 about,
-                tag < 0 ? type.conversion().logicalType() : LogicalType.of(Kind.UNION_CASE));
+                tag < 0 ? type.conversion().logicalType() : LogicalType.of(Kind.UNION_CASE),
+                /* required= */ null);
     }
 
     FieldDeclaration key(JavaType type, TypeUse use) {

@@ -9,6 +9,14 @@ public enum LockProblem implements ProblemType {
             "This record is locked as a %s, and %s gives it other bytes: an event is flexible, starts at version 1, and has nullable references and exact times. Restore %1$s, and declare a new record for the new format. Or, if it was never released, delete the block of %3$s in the wire lock."),
     LOCK_BECAME_SEALED(
             "%s is locked as a single event, and a sealed interface has other bytes, so neither could read the other's values. Restore it, and declare the sealed interface under another name, for a new topic. Or, if it was never released, delete the block of %s in the wire lock."),
+    LOCK_BY_NAME(
+            "%s is locked %s `byName = true`, and the two formats cannot read each other's values. Restore the attribute, and declare another event for a new topic. Or, if it was never released, delete the block of %s in the wire lock."),
+    LOCK_FIELD_RENAMED(
+            "%s is new, and %s of the same type was removed. If it was renamed, write %s, which keeps the stored values. Otherwise retire the old field, or remove it in a build of its own. %s."),
+    LOCK_NAME_REUSED(
+            "%s would read the stored values of the removed field \"%s\", but its name, type or versions differ. Give it a new name, without an explicit tag. %s."),
+    LOCK_CASE_RENAMED(
+            "Case %s of %s is locked, but was renamed or removed. If it was renamed, write `%s` on it; otherwise restore it, because stored values have it. %s."),
     LOCK_VERSIONS_REMOVED(
             "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
@@ -44,6 +52,12 @@ public enum LockProblem implements ProblemType {
     LOCK_RENAMED(
             Kind.NOTE,
             "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and %s."),
+    LOCK_FIELD_REMOVED(
+            Kind.NOTE,
+            "%s was removed from %s, so released programs read it as missing from new values. Its name stays reserved for its type. If it was renamed, restore it."),
+    LOCK_FIELD_RESTORED(
+            Kind.NOTE,
+            "%s has the name of a removed field, and reads the values that were stored in it. If it means something else, give it a new name."),
     LOCK_TAG_RESTORED(
             Kind.NOTE,
             "%s takes back its retired %s, and reads the values that were stored before it was retired. Releases that have it retired still drop it."),
@@ -97,7 +111,7 @@ public enum LockProblem implements ProblemType {
             "Line %2$s of %1$s is a merge conflict marker. Do not combine the two sides: take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. The other branch's edits are then checked against it."),
     LOCK_MERGED(
             "The fields of %3$s do not match the hash in line %2$s of %1$s, so two branches have changed them. Take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. If you changed the fields by hand and no release has the old layout, delete the hash line."),
-    LOCK_FORMAT("Line %2$s of %1$s declares format %3$s, but this processor reads formats 1 to 3. Upgrade Wirecord."),
+    LOCK_FORMAT("Line %2$s of %1$s declares format %3$s, but this processor reads formats 1 to 4. Upgrade Wirecord."),
     LOCK_UNREADABLE(
             "Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file from version control."),
     LOCK_TWICE(

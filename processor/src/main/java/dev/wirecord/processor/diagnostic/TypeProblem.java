@@ -27,6 +27,14 @@ public enum TypeProblem implements ProblemType {
             "%s is encoded as an optional, so `nullable` must cover all of its versions. Add a new nullable field or, if this one is unreleased, write `nullable = \"%s\"`."),
     NULLABLE_DEFAULT(
             "%s is nullable, so its default is null. Remove `defaultValue` or, if the field was released with it, remove `nullable`."),
+    BY_NAME_CONFLICT(
+            "%s has both @JsonProperty(\"%s\") and @JsonProperty(\"%s\"), but its name decides its tag. Choose one with `@KafkaField(name = ...)`."),
+    BY_NAME_TAG("%s and %s have the same tag %s. Give the newer one another name, or `%s`."),
+    BY_NAME_ATTRIBUTE(
+            Kind.NOTE,
+            "`%s` is ignored on %s, because every field of an event by name is tagged and nullable. Remove it, unless another message uses this type."),
+    BY_NAME_VERSIONS(
+            "%s exists only in versions %s, but is never null, so every value would need those versions. %s, or remove `versions`."),
     EVENT_DEFAULT("%s is nullable in an event, so its default is null. Remove `defaultValue`%s."),
     EVENT_WITHOUT_FALLBACK(
             Kind.NOTE,

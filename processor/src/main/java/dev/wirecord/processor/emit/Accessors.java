@@ -37,7 +37,11 @@ final class Accessors {
         this.names = names;
         this.fieldMethods = new HelperMethods(names.reservedMethods());
         this.typeMethods = new HelperMethods(fieldMethods);
-        message.structs().forEach(struct -> struct.fields().forEach(field -> owners.put(field, struct)));
+        message.structs()
+                .forEach(struct -> struct.fields().forEach(field -> {
+                    owners.put(field, struct);
+                    owners.put(field.declared(), struct);
+                }));
         this.enums = new EnumFields(message, typeMethods);
     }
 
@@ -50,6 +54,9 @@ final class Accessors {
     CodeBlock javaValue(String record, FieldModel field) {
         CodeBlock value =
                 field.isSelf() ? CodeBlock.of("$N", record) : Instances.read(owner(field), record, field.component());
+        if (field.declared().isPrimitive() && !field.isPrimitive()) {
+            return CodeBlock.of("$T.valueOf($L)", field.javaType(), value);
+        }
         if (!field.isNullAsDefault()) {
             return value;
         }
@@ -82,7 +89,18 @@ final class Accessors {
 
     /** Returns the constructor argument for the variable that a field has been read into. */
     CodeBlock argument(FieldModel field, CodeBlock read) {
-        return enums.find(field).map(each -> each.toComponent(read)).orElseGet(() -> fromWire(field, read));
+        CodeBlock value = enums.find(field).map(each -> each.toComponent(read)).orElseGet(() -> fromWire(field, read));
+        if (field.required() == null || owner(field).keepsInitializer(field)) {
+            return value;
+        }
+        CodeBlock orDefault = CodeBlock.of("value != null ? value : $L", defaultArgument(owner(field), field));
+        return call(
+                "orDefault",
+                field,
+                field.declared().javaType(),
+                field.javaType(),
+                HelperMethods.returning(orDefault),
+                value);
     }
 
     private static String wireVariable(String record, FieldModel field) {
@@ -142,6 +160,9 @@ final class Accessors {
 
     /** Returns the constructor argument for a field that is absent. */
     CodeBlock defaultArgument(StructModel owner, FieldModel field) {
+        if (field.required() != null && !owner.keepsInitializer(field)) {
+            return defaultArgument(owner, field.declared());
+        }
         CodeBlock wire = Defaults.value(field);
         return field.conversion().isIdentity()
                 ? Defaults.argument(owner, field, wire, RuntimeNames.OBJECT_LIST)

@@ -40,7 +40,8 @@ final class BuilderDefaults {
         return field.isConverted() && isLazy(field) ? method(field) : expression(field);
     }
 
-    private CodeBlock argument(StructModel owner, FieldModel field) {
+    private CodeBlock argument(StructModel owner, FieldModel lowered) {
+        FieldModel field = owner.keepsInitializer(lowered) ? lowered : lowered.declared();
         return field.isConverted() && Instances.needsExactTypes(owner)
                 ? method(field)
                 : Defaults.argument(owner, field, value(field), ClassName.get(List.class));

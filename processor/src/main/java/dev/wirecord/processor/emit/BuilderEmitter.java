@@ -9,6 +9,7 @@ import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.logical.About;
 import dev.wirecord.processor.conversion.UserConversion;
+import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Collection;
 import java.util.Collections;
@@ -43,6 +44,7 @@ public final class BuilderEmitter {
     /** Returns the wrappers and adapters that the record's builder calls to create defaults. */
     public static Stream<ClassName> converters(StructModel struct) {
         return struct.fields().stream()
+                .map(FieldModel::declared)
                 .filter(field -> !field.isJavaNullByDefault()
                         && BuilderDefaults.whyNoDefault(field).isEmpty())
                 .flatMap(field -> Stream.concat(
@@ -100,7 +102,8 @@ public final class BuilderEmitter {
     }
 
     private boolean isLazy(String component) {
-        return !component.equals(struct.taggedFields()) && BuilderDefaults.isLazy(struct.field(component));
+        return !component.equals(struct.taggedFields())
+                && BuilderDefaults.isLazy(struct.field(component).declared());
     }
 
     private static TypeName listOf(TypeName component) {
@@ -110,13 +113,13 @@ public final class BuilderEmitter {
     private TypeName typeOf(String component) {
         return component.equals(struct.taggedFields())
                 ? RuntimeNames.TAGGED_FIELDS
-                : struct.field(component).javaType();
+                : struct.field(component).declared().javaType();
     }
 
     private CodeBlock defaultOf(String component) {
         return component.equals(struct.taggedFields())
                 ? CodeBlock.of("$T.EMPTY", RuntimeNames.TAGGED_FIELDS)
-                : defaults.value(struct.field(component));
+                : defaults.value(struct.field(component).declared());
     }
 
     private MethodSpec constructor() {
@@ -154,7 +157,7 @@ public final class BuilderEmitter {
     private MethodSpec setter(String component) {
         String about = component.equals(struct.taggedFields())
                 ? "Tagged fields that the record does not know."
-                : About.describe(struct.field(component).schema());
+                : About.describe(struct.field(component).declared().schema());
         String variable = variable(component);
         MethodSpec.Builder setter = MethodSpec.methodBuilder(setterName(component))
                 .addModifiers(Modifier.PUBLIC)

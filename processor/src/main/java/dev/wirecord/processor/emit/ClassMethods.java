@@ -68,7 +68,7 @@ final class ClassMethods {
                 .toList();
     }
 
-    /** Returns the factory. It sets every field, also to null, so that an initializer never changes a decoded value. */
+    /** Returns the factory. It sets every field, also to null, so that an initializer never changes a decoded value. The exception is a missing primitive of an event by name. */
     MethodSpec factory() {
         MethodSpec.Builder method = MethodSpec.methodBuilder(factoryName(struct))
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
@@ -82,7 +82,22 @@ final class ClassMethods {
         method.addCode(orderChecks());
         for (String component : struct.components()) {
             String setter = access.setters().get(component);
-            if (setter != null) {
+            boolean isOptional =
+                    !component.equals(struct.taggedFields()) && struct.keepsInitializer(struct.field(component));
+            if (isOptional) {
+                // Unboxed, so that the call selects the setter with the field's type.
+                CodeBlock value = CodeBlock.of(
+                        "$L.$LValue()",
+                        parameter(component),
+                        type(component).unbox().withoutAnnotations());
+                method.beginControlFlow("if ($L != null)", parameter(component))
+                        .addStatement(
+                                setter != null ? "$N.$N($L)" : "$N.$N = $L",
+                                instance,
+                                setter != null ? setter : component,
+                                value)
+                        .endControlFlow();
+            } else if (setter != null) {
                 method.addStatement("$N.$N($L)", instance, setter, argument(component));
             } else if (!access.parameters().contains(component)) {
                 method.addStatement("$N.$N = $L", instance, component, argument(component));

@@ -2,6 +2,7 @@ package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,8 +57,10 @@ final class ConstructorCall {
     }
 
     static TypeName type(StructModel struct, String component) {
-        return component.equals(struct.taggedFields())
-                ? RuntimeNames.TAGGED_FIELDS
-                : struct.field(component).javaType();
+        if (component.equals(struct.taggedFields())) {
+            return RuntimeNames.TAGGED_FIELDS;
+        }
+        FieldModel field = struct.field(component);
+        return (struct.keepsInitializer(field) ? field : field.declared()).javaType();
     }
 }

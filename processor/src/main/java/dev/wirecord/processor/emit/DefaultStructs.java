@@ -29,7 +29,8 @@ final class DefaultStructs {
     private final Map<StructModel, String> structs = new LinkedHashMap<>();
 
     /** Adds what the default of a field needs: nothing, or a struct and those that are defaults within it. */
-    void add(FieldModel field) {
+    void add(FieldModel lowered) {
+        FieldModel field = lowered.declared();
         if (Defaults.isStruct(field)) {
             field.struct().fields().forEach(this::add);
             structs.computeIfAbsent(field.struct(), this::name);
@@ -81,7 +82,8 @@ final class DefaultStructs {
 
     /** Returns whether a record that holds the defaults has no mutable part, whatever its constructor has done. */
     private static boolean isImmutable(StructModel struct) {
-        return Instances.isImmutable(struct) && struct.fields().stream().allMatch(DefaultStructs::isImmutable);
+        return Instances.isImmutable(struct)
+                && struct.fields().stream().map(FieldModel::declared).allMatch(DefaultStructs::isImmutable);
     }
 
     private static boolean isImmutable(FieldModel field) {

@@ -66,10 +66,17 @@ final class LookupTables {
                 CASES_PREFIX + MethodNames.upperUnderscore(sealed.javaType().simpleName()),
                 RuntimeNames.SEALED_CASES,
                 () -> CodeBlock.of(
-                        "$T.of($Z$S,$W$T.class,$W$L)",
+                        "$T.of($Z$S,$W$T.class,$W$L$L)",
                         RuntimeNames.SEALED_CASES,
                         struct,
                         sealed.javaType(),
+                        sealed.isContiguous()
+                                ? ""
+                                : CodeBlock.of(
+                                        "new int[] {$L},$W",
+                                        sealed.codes().stream()
+                                                .map(code -> CodeBlock.of("$L", code))
+                                                .collect(CodeBlock.joining(",$W"))),
                         sealed.cases().stream()
                                 .map(each -> CodeBlock.of("$T.class", each.type()))
                                 .collect(CodeBlock.joining(",$W"))));

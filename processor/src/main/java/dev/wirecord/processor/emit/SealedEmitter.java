@@ -46,7 +46,11 @@ final class SealedEmitter {
         body.begin("for (int left = in.readTaggedFieldCount(), tag = -1, code = -1; left > 0; left--)");
         body.statement("tag = in.readTag(tag)");
         body.statement("int end = in.readTaggedFieldEndIndex()");
-        body.begin("if (tag < 0 || tag >= $L)", struct.fields().size());
+        if (sealed.isContiguous()) {
+            body.begin("if (tag < 0 || tag >= $L)", struct.fields().size());
+        } else {
+            body.begin("if (!$L.hasCode(tag))", table);
+        }
         body.statement("unknown = unknown.add(in, tag, end)");
         body.next("else if (in.readTaggedStructMarker())");
         // A lenient reader accepts a repeated tag, whose last value counts.
@@ -108,7 +112,10 @@ final class SealedEmitter {
         List<FieldModel> cases = struct.fields();
         CodeBlock.Builder code = CodeBlock.builder().add("$N = switch (code) {\n$>", variable);
         for (int i = 0; i < cases.size(); i++) {
-            code.addStatement("$L -> $L", i < cases.size() - 1 ? "case " + i : "default", result.apply(cases.get(i)));
+            code.addStatement(
+                    "$L -> $L",
+                    i < cases.size() - 1 ? "case " + cases.get(i).schema().tag() : "default",
+                    result.apply(cases.get(i)));
         }
         return code.add("$<};\n").build();
     }

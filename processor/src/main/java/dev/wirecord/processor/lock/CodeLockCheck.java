@@ -1,12 +1,14 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.schema.Versions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Compares the codes or names of an enum or a sealed interface with the locked ones. */
 final class CodeLockCheck {
@@ -33,6 +35,10 @@ final class CodeLockCheck {
         for (Map.Entry<Integer, String> entry : locked.codes().entrySet()) {
             int code = entry.getKey();
             isKept &= checkCode(code, entry.getValue(), byName.getOrDefault(entry.getValue(), code));
+        }
+        if (!isKept && hasNamedCases()) {
+            // A renamed case is one error, not two.
+            return false;
         }
         now.codes().forEach((code, name) -> {
             if (!locked.codes().containsKey(code) && !locked.codes().containsValue(name)) {
@@ -77,6 +83,8 @@ final class CodeLockCheck {
         } else if (successor == null && isOpenEnum) {
             noteRemoved(name);
             return true;
+        } else if (successor == null && hasNamedCases()) {
+            comparison.reject(site, LockProblem.LOCK_CASE_RENAMED, name, site.label(), keepCode(code, name));
         } else if (successor == null) {
             comparison.reject(site, LockProblem.LOCK_CODE_REMOVED, code, name, site.label(), howToRemove());
         } else if (successor.equals(name)) {
@@ -95,6 +103,21 @@ final class CodeLockCheck {
             return true;
         }
         return false;
+    }
+
+    private boolean hasNamedCases() {
+        return comparison.locked().isByName() && now.kind() == Kind.UNION;
+    }
+
+    /** Returns the annotation that gives a renamed case its locked code. */
+    private String keepCode(int code, String className) {
+        return Stream.concat(
+                        Stream.of(className),
+                        site.pair().locked().fields().stream().map(LockedField::name))
+                .filter(name -> DerivedTags.of(name) == code)
+                .findFirst()
+                .map(name -> "@KafkaStruct(name = \"" + name + "\")")
+                .orElse("@KafkaCode(" + code + ")");
     }
 
     private String howToRemove() {

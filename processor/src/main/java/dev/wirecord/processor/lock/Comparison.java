@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
@@ -25,6 +26,16 @@ record Comparison(
         RestoreAdvice restoreAdvice,
         Predicate<String> classExists,
         Diagnostics diagnostics) {
+
+    /** Returns a copy that reports to other diagnostics. */
+    Comparison reportingTo(Diagnostics other) {
+        return new Comparison(locked, added, draft, onDraftConflict, advice, restoreAdvice, classExists, other);
+    }
+
+    /** Returns whether the fields of a struct are identified by name. */
+    boolean isByName(StructDeclaration struct) {
+        return locked.isByName() && !struct.synthetic() && !struct.isSealedEvent();
+    }
 
     /** Returns the locked versions. */
     Versions versions() {

@@ -44,6 +44,14 @@ record FieldPair(FieldDeclaration declaration, LockedField now, LockedField lock
         return pairs;
     }
 
+    /** Matches like {@link #match}, but in an event by name, where the tag identifies a field. */
+    static List<FieldPair> matchByTag(List<FieldPair> unpaired, List<LockedField> locked) {
+        return match(
+                match(unpaired, locked, (pair, field) -> pair.now.tag() == field.tag()),
+                locked,
+                (pair, field) -> pair.now.name().equals(field.name()));
+    }
+
     /** Returns whether the field is an optional whose empty value, and therefore its default, is null. */
     boolean isNullableOptional() {
         return declaration.type().isOptional() && now.defaultText().equals("null");

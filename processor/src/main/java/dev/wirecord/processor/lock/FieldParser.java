@@ -28,7 +28,7 @@ final class FieldParser {
             + "(?: tag ([0-9]+)(?: in (" + RANGE + "))?)?"
             + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?"
             + "(?<retired> retired)?(?: (?<container>set|map))?(?<keeps> keeps-tags)?"
-            + "(?<ignorable> ignorable)?(?<open> open)?(?<plain> plain)?"
+            + "(?<ignorable> ignorable)?(?<open> open)?(?<plain> plain)?(?<required> required)?(?<removed> removed)?"
             + "(?<wrappers>(?: wrapper [\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)*+)"
             + "(?<adapters>(?: adapter [\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+\\([\\p{javaJavaIdentifierPart}.,\\[\\]&&\\P{Cc}]+\\))*+)"
             + "(?: as (?<kind>[a-z0-9-]+)(?: fallback (?<fallback>" + RANGE + "))?)?"

@@ -102,18 +102,19 @@ record FieldSite(FieldPair pair, StructSite owner, boolean retired) {
     }
 
     /** Returns the scope of the field's struct. */
-    StructScope members(Versions messageFlexible) {
+    StructScope members(LockedMessage message) {
         JavaFacts facts = releasedFacts();
         boolean opaque =
                 scope().opaque() || (scope().keepsTags() && pair.locked().hasTag());
         return new StructScope(
                 path(),
                 versions(),
-                versions().intersect(Objects.requireNonNullElse(pair.locked().flexible(), messageFlexible)),
+                versions().intersect(Objects.requireNonNullElse(pair.locked().flexible(), message.flexible())),
                 retired,
                 usesDefault() && !pair.locked().isEmptyByDefault(),
                 pair.declaration().struct().synthetic() ? this : null,
-                facts.container() == JavaFacts.Container.SET ? this : scope().set(),
+                // By name, elements that decode as equal merge.
+                facts.container() == JavaFacts.Container.SET && !message.isByName() ? this : scope().set(),
                 scope().format(),
                 opaque || facts.keepsTags(),
                 opaque);

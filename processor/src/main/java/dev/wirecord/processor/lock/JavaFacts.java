@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -82,6 +83,15 @@ record JavaFacts(
 
     JavaFacts withTraits(Set<Trait> newTraits) {
         return new JavaFacts(retired, container, kind, adapters, keepsTags, newTraits, wrappers);
+    }
+
+    JavaFacts withRemoved(boolean isRemoved) {
+        Set<Trait> all = new HashSet<>(traits);
+        all.remove(Trait.REMOVED);
+        if (isRemoved) {
+            all.add(Trait.REMOVED);
+        }
+        return withTraits(all).withRetired(false);
     }
 
     JavaFacts withRetired(boolean isRetired) {

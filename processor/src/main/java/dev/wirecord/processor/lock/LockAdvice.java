@@ -112,6 +112,12 @@ final class LockAdvice {
         if (site.retired() || next.lacks(field, owner) || owner.declaration().isSealedEvent()) {
             return Optional.empty();
         }
+        if (block.isByName()) {
+            ComponentSource renamed =
+                    ComponentSource.of(site.pair().declaration()).without("tag", "name");
+            return Optional.of("add `" + renamed.withName(unusedName(renamed.name(), owner.declaration()))
+                    + "` under that new name, and set both until all readers use it");
+        }
         ComponentSource component = NewFields.withSafeDefault(
                         site.pair().declaration(), site.pair().now())
                 .without("tag", "name", "mapKey", "ignorable");

@@ -39,6 +39,15 @@ final class LockCheck {
      * @param added the versions that this build adds or changes
      */
     LockedMessage check(LockedMessage locked, Versions added, Diagnostics diagnostics) {
+        if (locked.isByName() != now.isByName()) {
+            diagnostics.report(
+                    declaration.body().anchor(),
+                    LockProblem.LOCK_BY_NAME,
+                    name(),
+                    locked.isByName() ? "with" : "without",
+                    locked.record());
+            return now;
+        }
         boolean becameSealed = declaration.body().isSealedEvent()
                 && !(locked.fields().size() == 1
                         && locked.fields().get(0).meaning().kind() == Kind.UNION);

@@ -16,6 +16,9 @@ record LockFile(
     /** The format that is written. */
     static final int FORMAT = 3;
 
+    /** The format of a file with an event by name. Its other blocks are those of {@link #FORMAT}. */
+    static final int FORMAT_BY_NAME = 4;
+
     static LockFile empty() {
         return new LockFile(new TreeMap<>(), new TreeMap<>(), false);
     }

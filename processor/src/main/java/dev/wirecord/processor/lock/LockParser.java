@@ -60,10 +60,10 @@ final class LockParser {
     }
 
     private void format(String number) throws LockFault {
-        format = lines.number(number);
-        if (format > LockFile.FORMAT) {
+        if (lines.number(number) > LockFile.FORMAT_BY_NAME) {
             throw lines.fault(LockProblem.LOCK_FORMAT, number);
         }
+        format = Math.min(lines.number(number), LockFile.FORMAT);
         lines.advance();
     }
 

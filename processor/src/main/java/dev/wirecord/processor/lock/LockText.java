@@ -30,14 +30,16 @@ final class LockText {
 
     private static final String HEAD = """
             # The layout of every locked message version. Commit this file; editing it changes what stored bytes mean.
-            format 3
             """;
 
     private LockText() {}
 
     /** Prints a lock, in which a draft follows the block of its message. */
     static String print(Map<String, LockedMessage> blocks, Map<String, LockedMessage> drafts) {
-        StringBuilder text = new StringBuilder(HEAD);
+        boolean hasEventByName = Stream.concat(blocks.values().stream(), drafts.values().stream())
+                .anyMatch(LockedMessage::isByName);
+        StringBuilder text = new StringBuilder(
+                HEAD + "format " + (hasEventByName ? LockFile.FORMAT_BY_NAME : LockFile.FORMAT) + "\n");
         SortedSet<String> records = new TreeSet<>(blocks.keySet());
         records.addAll(drafts.keySet());
         for (String record : records) {

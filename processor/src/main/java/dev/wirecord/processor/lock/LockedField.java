@@ -3,6 +3,7 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.Versions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -123,6 +124,23 @@ record LockedField(
     LockedField with(LockedMeaning newMeaning, JavaFacts newFacts, List<LockedField> members) {
         return new LockedField(
                 name, type, versions, tag, tagged, nullable, flexible, defaultText, newMeaning, newFacts, members);
+    }
+
+    LockedField withRemoved(boolean isRemoved) {
+        return with(meaning, facts.withRemoved(isRemoved), fields);
+    }
+
+    LockedField withName(String newName) {
+        return new LockedField(
+                newName, type, versions, tag, tagged, nullable, flexible, defaultText, meaning, facts, fields);
+    }
+
+    /** Returns the fields with the tagged ones in the order of their names, at every depth. */
+    static List<LockedField> sortedByName(List<LockedField> fields) {
+        return fields.stream()
+                .map(field -> field.with(field.meaning, field.facts, sortedByName(field.fields)))
+                .sorted(Comparator.comparing(field -> field.hasTag() ? field.name : ""))
+                .toList();
     }
 
     /** Returns the fields with only the facts that a lock format has. */

@@ -31,16 +31,16 @@ final class LockedLayouts {
     private LockedLayouts() {}
 
     /** The message with all of its fields, those too that no version has. */
-    static LockedMessage of(MessageModel message) {
+    static LockedMessage of(MessageModel message, boolean isByName) {
         MessageSchema schema = message.schema();
         return new LockedMessage(
                 message.body().className().canonicalName(),
-                api(schema),
+                isByName ? LockedMessage.EVENT_BY_NAME : api(schema),
                 schema.versions(),
                 schema.flexible(),
                 LockFile.FORMAT,
                 message.body().keepsTaggedFields(),
-                fields(message.body(), schema, /* inSet= */ false, List.of()));
+                fields(message.body(), schema, isByName, /* inSet= */ false, List.of()));
     }
 
     /** Formats the message type and the API key, if there is one. */
@@ -54,6 +54,7 @@ final class LockedLayouts {
     /** The message as the lock has it when those versions are locked. */
     static LockedMessage clipped(LockedMessage message, Versions versions) {
         Versions flexible = message.flexible().intersects(versions) ? message.flexible() : Versions.NONE;
+        List<LockedField> fields = LockedField.within(message.fields(), versions);
         return new LockedMessage(
                 message.record(),
                 message.api(),
@@ -61,21 +62,27 @@ final class LockedLayouts {
                 flexible,
                 message.format(),
                 message.keepsTags(),
-                LockedField.within(message.fields(), versions));
+                // Reordering the components of an event by name must not change the file.
+                message.isByName() ? LockedField.sortedByName(fields) : fields);
     }
 
     /** Returns the fields of a struct; {@code firstAdapters} are those that its holder applies to its first field. */
     private static List<LockedField> fields(
-            StructModel struct, MessageSchema message, boolean inSet, List<String> firstAdapters) {
+            StructModel struct, MessageSchema message, boolean isByName, boolean inSet, List<String> firstAdapters) {
         List<LockedField> fields = new ArrayList<>();
         for (FieldModel field : struct.schemaFields()) {
-            fields.add(field(field, struct, message, inSet, fields.isEmpty() ? firstAdapters : List.of()));
+            fields.add(field(field, struct, message, isByName, inSet, fields.isEmpty() ? firstAdapters : List.of()));
         }
         return fields;
     }
 
     private static LockedField field(
-            FieldModel field, StructModel owner, MessageSchema message, boolean inSet, List<String> outerAdapters) {
+            FieldModel field,
+            StructModel owner,
+            MessageSchema message,
+            boolean isByName,
+            boolean inSet,
+            List<String> outerAdapters) {
         FieldSchema schema = field.schema();
         AdapterNames adapters = AdapterNames.of(field.conversion());
         String element = field.struct() == null ? field.scalar().kafkaName() : "struct";
@@ -96,7 +103,12 @@ final class LockedLayouts {
                                 .toList()),
                 field.struct() == null
                         ? List.of()
-                        : fields(field.struct(), message, inSet || field.isStructSet(), adapters.ofFirstMember()));
+                        : fields(
+                                field.struct(),
+                                message,
+                                isByName,
+                                inSet || (field.isStructSet() && !isByName),
+                                adapters.ofFirstMember()));
     }
 
     private static JavaFacts facts(FieldModel field, MessageSchema message, List<String> adapters) {
@@ -108,6 +120,9 @@ final class LockedLayouts {
         }
         if (type.kind() == Kind.ENUM && type.unknown() == Unknown.PRESERVED) {
             traits.add(Trait.OPEN);
+        }
+        if (field.required() != null) {
+            traits.add(Trait.REQUIRED);
         }
         return new JavaFacts(
                 field.isRetired(),
@@ -127,11 +142,10 @@ final class LockedLayouts {
         SortedMap<Integer, String> codes = new TreeMap<>(meaning.codes());
         if (meaning.kind() == Kind.UNION) {
             // Cases with the same simple name could otherwise swap their codes unnoticed.
-            codes.replaceAll((code, name) -> Collections.frequency(
-                                    meaning.codes().values(), name)
-                            == 1
-                    ? name
-                    : field.struct().fields().get(code).struct().className().canonicalName());
+            codes.replaceAll(
+                    (code, name) -> Collections.frequency(meaning.codes().values(), name) == 1
+                            ? name
+                            : caseOf(field, code).className().canonicalName());
         }
         // A fallback constant makes unknown values equal, which a Map key or a Set of structs rejects as a duplicate.
         boolean isDistinct = inSet || (owner.synthetic() && field.schema().mapKey());
@@ -144,6 +158,14 @@ final class LockedLayouts {
                 Set.of(),
                 acceptsUnknown ? Versions.ALL : Versions.NONE,
                 meaning.absent().isEmpty() ? "" : text(DefaultValues.parse(field.scalar(), meaning.absent())));
+    }
+
+    private static StructModel caseOf(FieldModel sealed, int code) {
+        return sealed.struct().fields().stream()
+                .filter(each -> each.schema().tag() == code)
+                .findFirst()
+                .orElseThrow()
+                .struct();
     }
 
     /** None for a struct that stays as it was before the message became flexible, and otherwise null. */

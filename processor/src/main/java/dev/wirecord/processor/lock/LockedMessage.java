@@ -28,12 +28,19 @@ record LockedMessage(
     /** The {@code api} of a {@code @KafkaEvent}. */
     static final String EVENT = "event";
 
+    /** The {@code api} of an event whose fields are identified by name. */
+    static final String EVENT_BY_NAME = "event-by-name";
+
     LockedMessage {
         fields = List.copyOf(fields);
     }
 
     boolean isEvent() {
-        return api.equals(EVENT);
+        return api.equals(EVENT) || isByName();
+    }
+
+    boolean isByName() {
+        return api.equals(EVENT_BY_NAME);
     }
 
     boolean isResponse() {

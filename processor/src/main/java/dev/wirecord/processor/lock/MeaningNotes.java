@@ -39,6 +39,11 @@ final class MeaningNotes {
                     "was " + wrapping(released) + ", and is now " + wrapping(declared),
                     "If the two differ in their unit, or in the values that their constructors accept" + REVERT);
         }
+        if (declared.has(Trait.REQUIRED) && !released.has(Trait.REQUIRED)) {
+            note(
+                    "could be null, and now cannot, so stored nulls read as its default or initializer",
+                    "If programs must tell them apart, keep it nullable");
+        }
         boolean hadAbsent = !locked.absent().isEmpty() && !(locked.kind() == Kind.PLAIN && released.has(Trait.PLAIN));
         if (!now.absent().isEmpty() && !hadAbsent) {
             note(

@@ -74,6 +74,12 @@ final class NewFieldNotes {
         if (NewFields.hasConvertedDefault(field)) {
             comparison.note(
                     field.anchor(), LockProblem.LOCK_DEFAULT_CONVERTED, field.component(), NewFields.fix(field, now));
+        } else if (field.required() != null) {
+            comparison.note(
+                    field.anchor(),
+                    LockProblem.LOCK_BYTES_CHANGE,
+                    field.component(),
+                    "is new and never null, so it is added to every value that is rewritten");
         } else if (NewFields.hasImplicitNonNullDefault(field, now)) {
             comparison.note(
                     field.anchor(), LockProblem.LOCK_DEFAULT_NOT_NULL, field.component(), NewFields.fix(field, now));
@@ -96,7 +102,7 @@ final class NewFieldNotes {
     }
 
     private void checkNull(FieldDeclaration field, LockedField now) {
-        String advice = NewFields.avoidNull(field, now);
+        String advice = NewFields.avoidNull(field, now, comparison.locked().isByName());
         if (struct.hasInitializers()) {
             comparison.note(
                     field.anchor(),

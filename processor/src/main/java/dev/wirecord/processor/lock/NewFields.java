@@ -11,7 +11,8 @@ final class NewFields {
     private NewFields() {}
 
     /** Returns whether a wrapper or adapter gets a default that the author has not chosen, and may reject it. */
-    static boolean hasConvertedDefault(FieldDeclaration field) {
+    static boolean hasConvertedDefault(FieldDeclaration lowered) {
+        FieldDeclaration field = lowered.declared();
         if (field.defaultValue().written()
                 || field.type().isOptional()
                 || "null".equals(field.defaultValue().value())) {
@@ -55,17 +56,18 @@ final class NewFields {
 
     /** Returns whether the default is null in Java, and not an empty optional. */
     static boolean isNullByDefault(FieldDeclaration field, LockedField now) {
-        return field.type().conversion().isNullWhenEmpty()
-                || (!field.type().isOptional() && now.defaultText().equals("null"));
+        return field.required() == null
+                && (field.type().conversion().isNullWhenEmpty()
+                        || (!field.type().isOptional() && now.defaultText().equals("null")));
     }
 
     /** Returns the advice for a field that is null by default, but whose Java type does not accept null. */
-    static String avoidNull(FieldDeclaration field, LockedField now) {
+    static String avoidNull(FieldDeclaration field, LockedField now, boolean isByName) {
         boolean hasEmptyValue = (field.type().isArray()
                         || (now.type().equals("string") && now.meaning().kind() == Kind.PLAIN))
                 && !(field.type().conversion() instanceof UserConversion);
         return hasEmptyValue
-                ? "revert the wire lock and write `"
+                ? (isByName ? "write `" : "revert the wire lock and write `")
                         + ComponentSource.of(field).without("defaultValue").withText("nullable", "none")
                         + "`, which is empty instead"
                 : "declare it as an Optional";
@@ -73,7 +75,7 @@ final class NewFields {
 
     /** Returns the advice for a field whose default has a note. */
     static String fix(FieldDeclaration field, LockedField now) {
-        return field.type().isPrimitive()
+        return field.type().isPrimitive() || field.required() != null
                 ? "give it a valid `defaultValue`"
                 : "write `" + withSafeDefault(field, now) + "`";
     }

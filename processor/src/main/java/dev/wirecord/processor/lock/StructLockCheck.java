@@ -1,8 +1,10 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
@@ -42,7 +44,9 @@ final class StructLockCheck {
             now.get(i).within(around).ifPresent(clipped -> unpaired.add(new FieldPair(field, clipped, null)));
         }
         List<LockedField> gone = new ArrayList<>(before);
-        List<FieldPair> pairs = FieldPair.match(unpaired, gone, struct);
+        boolean isByName = comparison.isByName(struct);
+        List<FieldPair> pairs =
+                isByName ? FieldPair.matchByTag(unpaired, gone) : FieldPair.match(unpaired, gone, struct);
         List<FieldPair> moved = FieldOrder.moved(pairs, before);
         FieldSite holder = scope.holder();
         boolean hasNew = pairs.stream()
@@ -54,14 +58,21 @@ final class StructLockCheck {
             return now;
         }
         StructSite owner = new StructSite(struct, scope, before, pairs);
-        gone.forEach(field -> reportGone(field, owner));
-        new NewFieldCheck(comparison, owner).check(now);
         List<LockedField> updated = new ArrayList<>(now);
+        if (isByName) {
+            updated.addAll(new RemovedFieldCheck(comparison, owner).check(gone, now));
+        } else {
+            gone.forEach(field -> reportGone(field, owner));
+        }
+        new NewFieldCheck(comparison, owner).check(now);
         for (FieldPair pair : pairs) {
             if (pair.locked() != null) {
                 int index = fields.indexOf(pair.declaration());
                 boolean retired = scope.retired() || struct.retired().contains(pair.declaration());
-                updated.set(index, compare(new FieldSite(pair, owner, retired), now.get(index)));
+                FieldSite site = new FieldSite(pair, owner, retired);
+                boolean wasRemoved = pair.locked().facts().has(Trait.REMOVED);
+                updated.set(
+                        index, wasRemoved ? compareWithRemoved(site, now.get(index)) : compare(site, now.get(index)));
             }
         }
         moved.forEach(pair -> reportMoved(pair, owner));
@@ -99,11 +110,38 @@ final class StructLockCheck {
                 predecessor.isEmpty() ? "to the start" : "after " + predecessor);
     }
 
+    /** Compares a field with the removed one whose stored values it would read, and returns what to lock. */
+    private LockedField compareWithRemoved(FieldSite site, LockedField whole) {
+        FieldPair pair = site.pair();
+        LockedField removed = pair.locked().withRemoved(false);
+        FieldSite restored =
+                new FieldSite(new FieldPair(pair.declaration(), pair.now(), removed), site.owner(), site.retired());
+        // One error replaces those of the comparison, whose advice assumes that the old field is still needed.
+        Diagnostics differences = new Diagnostics();
+        new StructLockCheck(comparison.reportingTo(differences)).compare(restored, whole);
+        if (!differences.isClean() || DerivedTags.of(removed.name()) != DerivedTags.of(whole.name())) {
+            comparison.reject(site, LockProblem.LOCK_NAME_REUSED, site.label(), LockText.line(removed));
+            return whole;
+        }
+        if (!site.retired()) {
+            comparison.note(site.anchor(), LockProblem.LOCK_FIELD_RESTORED, site.label());
+        }
+        return compare(restored, whole);
+    }
+
     /** Compares one field, and returns what to lock; {@code whole} has all versions and members, locked or not. */
     private LockedField compare(FieldSite site, LockedField whole) {
         LockedField locked = site.pair().locked();
         if (!whole.type().equals(locked.type()) && !site.becameLongText()) {
             report(site, "type", locked.type(), whole.type());
+            return whole;
+        }
+        StructDeclaration struct = site.pair().declaration().struct();
+        if (struct != null
+                && comparison.isByName(struct)
+                && !locked.fields().stream().allMatch(LockedField::hasTag)) {
+            // Only a synthetic struct has untagged fields. They must not pass as removed ones.
+            report(site, "type", layout(locked.fields()), struct.className().simpleName());
             return whole;
         }
         // A changed meaning often changes the default or the members too, which would only repeat the error.
@@ -115,7 +153,6 @@ final class StructLockCheck {
         if (!site.retired()) {
             new MeaningNotes(comparison, site).check(whole);
         }
-        StructDeclaration struct = site.pair().declaration().struct();
         LockedField updated = whole.with(
                 site.retired()
                         ? locked.meaning()
@@ -124,11 +161,7 @@ final class StructLockCheck {
                 facts,
                 struct == null
                         ? List.of()
-                        : check(
-                                locked.fields(),
-                                whole.fields(),
-                                struct,
-                                site.members(comparison.locked().flexible())));
+                        : check(locked.fields(), whole.fields(), struct, site.members(comparison.locked())));
         // A retired component can have a plain type, whose default released programs must still accept.
         if (facts.retired() && !site.pair().now().positional().isNone() && !updated.hasValidDefault()) {
             comparison.reject(site, LockProblem.LOCK_RETIRED_DEFAULT, site.label(), LockText.line(locked));

@@ -85,7 +85,7 @@ public final class WireLock {
      */
     public void add(
             MessageModel message, MessageDeclaration declaration, int highestStable, Predicate<String> classExists) {
-        LockedMessage declared = LockedLayouts.of(message);
+        LockedMessage declared = LockedLayouts.of(message, declaration.isByName());
         String record = declared.record();
         int highest = Math.max(highestStable, highestLocked(message));
         Versions stable = highest < 0 ? Versions.NONE : declared.versions().intersect(Versions.range(0, highest));

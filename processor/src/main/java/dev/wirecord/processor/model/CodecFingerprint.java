@@ -38,7 +38,12 @@ public final class CodecFingerprint {
             if (struct.access() instanceof ClassAccess access) {
                 inputs.add(access);
             }
-            struct.schemaFields().forEach(field -> inputs.add(inputs(field)));
+            for (FieldModel field : struct.schemaFields()) {
+                inputs.add(inputs(field));
+                if (field.required() != null) {
+                    inputs.add(inputs(field.declared()));
+                }
+            }
         }
         return Hashes.sha256(inputs.toString(), 8);
     }

@@ -7,6 +7,7 @@ import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A field, and the record component that carries it.
@@ -21,6 +22,8 @@ import dev.wirecord.schema.Versions;
  * @param isRetired whether only the schema still has the field
  * @param isNullAsDefault whether a null component is written as the default, because the field has ended
  * @param isSelf whether the value is the struct's own Java object, as for the only field of a sealed event
+ * @param required if the field is nullable on the wire but never null in Java, the field as it is declared; a missing
+ *     value reads as its default. Otherwise null
  */
 public record FieldModel(
         FieldSchema schema,
@@ -32,7 +35,13 @@ public record FieldModel(
         StructModel struct,
         boolean isRetired,
         boolean isNullAsDefault,
-        boolean isSelf) {
+        boolean isSelf,
+        @Nullable FieldModel required) {
+
+    /** Returns the field with the Java type and the default that it is declared with. */
+    public FieldModel declared() {
+        return required == null ? this : required;
+    }
 
     /** The type of the value, or of the elements of an array. Null for structs. */
     public ScalarType scalar() {

@@ -86,6 +86,16 @@ public record StructModel(
         return !fields.isEmpty() && fields.get(0).isSelf();
     }
 
+    /** Returns whether a field of a class is not set if its value is missing. */
+    public boolean keepsInitializer(FieldModel field) {
+        FieldModel required = field.required();
+        return required != null
+                && required.isPrimitive()
+                && required.schema().defaultText() == null
+                && access instanceof ClassAccess members
+                && !members.parameters().contains(field.component());
+    }
+
     /** Whether the record keeps the tagged fields that it does not know. */
     public boolean keepsTaggedFields() {
         return taggedFields != null;

@@ -61,7 +61,8 @@ final class FieldReader {
                 entityType(field),
                 new Located<>(null, field.anchor(), false),
                 about(field),
-                null);
+                null,
+                /* required= */ null);
     }
 
     private static String about(SchemaObject field) {
@@ -90,7 +91,8 @@ final class FieldReader {
                 owner.located(EntityType.UNKNOWN),
                 new Located<>(null, owner.anchor(), false),
                 "Tagged fields that this record does not know.",
-                null);
+                null,
+                /* required= */ null);
     }
 
     private void requireType(SchemaObject field, Located<String> type) {

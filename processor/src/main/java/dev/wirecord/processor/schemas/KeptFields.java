@@ -33,7 +33,8 @@ final class KeptFields {
                 field.entityType(),
                 field.after(),
                 field.about(),
-                field.logicalType());
+                field.logicalType(),
+                field.required());
     }
 
     /**
@@ -63,7 +64,8 @@ final class KeptFields {
                 new Located<>(EntityType.UNKNOWN, anchor, false),
                 absent,
                 "Removed from the schema, and kept for programs of earlier releases.",
-                null);
+                null,
+                /* required= */ null);
     }
 
     private static JavaType type(FieldDeclaration field, @Nullable StructDeclaration struct) {

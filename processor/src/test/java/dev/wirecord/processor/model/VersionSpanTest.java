@@ -32,7 +32,8 @@ class VersionSpanTest {
                 struct,
                 false,
                 false,
-                false);
+                false,
+                null);
     }
 
     private static StructModel struct(String name, FieldModel... fields) {

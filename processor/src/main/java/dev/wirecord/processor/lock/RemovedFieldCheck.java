@@ -1,0 +1,121 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.processor.declaration.ComponentSource;
+import dev.wirecord.processor.declaration.DerivedTags;
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.diagnostic.LockProblem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Checks the locked fields that a struct of an event by name no longer declares. */
+final class RemovedFieldCheck {
+
+    private final Comparison comparison;
+    private final StructSite owner;
+
+    RemovedFieldCheck(Comparison comparison, StructSite owner) {
+        this.comparison = comparison;
+        this.owner = owner;
+    }
+
+    /**
+     * Reports the removals that may be renames, and returns the lines with which the lock remembers the fields.
+     *
+     * @param now all fields of the struct, in its order
+     */
+    List<LockedField> check(List<LockedField> gone, List<LockedField> now) {
+        List<LockedField> fresh = gone.stream()
+                .filter(field ->
+                        !field.facts().has(Trait.REMOVED) && !field.facts().retired())
+                .toList();
+        List<LockedField> unreported = new ArrayList<>(fresh);
+        for (FieldPair pair : owner.pairs()) {
+            boolean isNew = pair.locked() == null || pair.locked().facts().has(Trait.REMOVED);
+            if (isNew && !pair.now().facts().retired()) {
+                List<LockedField> candidates = fresh.stream()
+                        .filter(field -> haveSameType(field, pair.now()))
+                        .toList();
+                if (!candidates.isEmpty()) {
+                    reportRename(pair.declaration(), candidates);
+                    unreported.removeAll(candidates);
+                }
+            }
+        }
+        for (LockedField field : gone) {
+            if (!reportLaterStart(field, now)
+                    && unreported.contains(field)
+                    && !owner.scope().retired()) {
+                comparison.note(
+                        owner.declaration().anchor(),
+                        LockProblem.LOCK_FIELD_REMOVED,
+                        field.name(),
+                        owner.declaration().className().simpleName());
+            }
+        }
+        return gone.stream()
+                .map(field -> withUnusedName(field, now).withRemoved(true))
+                .toList();
+    }
+
+    /** Compares types as a rename would leave them, although the same build may have edited a nested struct. */
+    private static boolean haveSameType(LockedField one, LockedField other) {
+        if (!one.type().equals(other.type())
+                || one.meaning().kind() != other.meaning().kind()
+                || one.facts().kind() != other.facts().kind()) {
+            return false;
+        }
+        List<LockedField> left = one.fields();
+        List<LockedField> right = other.fields();
+        if (left.stream().anyMatch(LockedField::hasTag)) {
+            return left.stream().anyMatch(field -> right.stream().anyMatch(each -> each.tag() == field.tag()));
+        }
+        return left.size() == right.size()
+                && IntStream.range(0, left.size()).allMatch(i -> haveSameType(left.get(i), right.get(i)));
+    }
+
+    private void reportRename(FieldDeclaration field, List<LockedField> candidates) {
+        ComponentSource source = ComponentSource.of(field).without("name", "tag");
+        comparison.reject(
+                field.anchor(),
+                owner.scope().versions(),
+                LockProblem.LOCK_FIELD_RENAMED,
+                field.component(),
+                candidates.stream().map(LockedField::name).collect(Collectors.joining(" or ")),
+                candidates.stream()
+                        .map(old -> "`"
+                                + (DerivedTags.of(old.name()) == old.tag()
+                                        ? source.withText("name", old.name())
+                                        : source.with("tag", old.tag()))
+                                + "`")
+                        .collect(Collectors.joining(" or ")));
+    }
+
+    /** Reports a tag that now starts after the locked versions, in which readers would reject it. */
+    private boolean reportLaterStart(LockedField field, List<LockedField> now) {
+        for (int i = 0; i < now.size(); i++) {
+            if (now.get(i).tag() == field.tag()) {
+                FieldDeclaration declaration = owner.declaration().fields().get(i);
+                comparison.reject(
+                        declaration.versions().anchor(),
+                        field.versions(),
+                        LockProblem.LOCK_FIELD_CHANGED,
+                        "range",
+                        declaration.component(),
+                        field.versions(),
+                        comparison.versions(),
+                        now.get(i).versions(),
+                        "a field of a new version needs a new name");
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A field that keeps its tag can be renamed to the name of a removed one, but names in the lock must differ. */
+    private static LockedField withUnusedName(LockedField field, List<LockedField> now) {
+        boolean isTaken = now.stream().anyMatch(each -> each.name().equals(field.name()));
+        return isTaken ? field.withName(field.name() + "_" + field.tag()) : field;
+    }
+}

@@ -1,0 +1,195 @@
+package dev.wirecord.processor.lock;
+
+import static dev.wirecord.processor.fixture.Sources.source;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Edits of events by name under the wire lock. */
+@Tag("slow")
+@Tag("core")
+class LockedByNameTest extends LockFixture {
+
+    private static final String REMOVED = "[LockFieldRemoved]";
+
+    private static JavaFileObject order(String components) {
+        return order("", components, "");
+    }
+
+    private static JavaFileObject order(String attributes, String components, String members) {
+        return source("shop.Order", """
+                import java.util.*;
+                @KafkaEvent(byName = true%s) public record Order(%s, TaggedFields unknown) {
+                    record Money(long cents) {}
+                    record Address(String city) {}
+                    %s
+                }
+                """.formatted(attributes, components, members));
+    }
+
+    private static JavaFileObject payment(String cases) {
+        return source("shop.Payment", """
+                @KafkaEvent(byName = true) public sealed interface Payment {
+                    @KafkaUnknown record Other(TaggedFields fields) implements Payment {}
+                    %s
+                }
+                """.formatted(cases));
+    }
+
+    @Test
+    void reorderingAndRespellingChangeNoBytes() throws IOException {
+        assertCompiles(clean(), order("String orderId, int count"));
+        String released = Files.readString(lock());
+
+        assertCompiles(clean("-Awirecord.lock.mode=check"), order("int count, String order_id"));
+        assertEquals(released, Files.readString(lock()));
+    }
+
+    @Test
+    void addingAndBoxingNeedNoAnnotation() throws IOException {
+        assertCompiles(clean(), order("int count"));
+
+        assertCompiles(clean(), order("String note, Integer count"));
+        assertNotes(
+                List.of("[LockBytesChange] gift is new"), clean(), order("boolean gift, String note, Integer count"));
+        assertNotes(List.of(MEANING + " count could be null"), clean(), order("boolean gift, String note, int count"));
+        assertCompiles(clean(), order("boolean gift, String note, int count"));
+    }
+
+    @Test
+    void aRemovedFieldKeepsItsNameAndType() throws IOException {
+        assertCompiles(clean(), order("String id, int count"));
+        assertNotes(List.of(REMOVED), clean(), order("String id"));
+        assertCompiles(clean("-Awirecord.lock.mode=check"), order("String id"));
+
+        assertRejected("[LockNameReused]", clean(), order("String id, long count"));
+        assertNotes(List.of("[LockFieldRestored]"), clean(), order("String id, Integer count"));
+        assertFalse(lockText().contains("removed"), lockText());
+    }
+
+    @Test
+    void anotherNameCannotTakeARemovedTag() throws IOException {
+        assertCompiles(clean(), order("int id, @KafkaField(tag = 7) String note"));
+        assertNotes(List.of(REMOVED), clean(), order("int id"));
+
+        assertRejected("[LockNameReused]", clean(), order("int id, @KafkaField(tag = 7) String phone"));
+    }
+
+    @Test
+    void aRenameIsOfferedEachOldName() throws IOException {
+        assertCompiles(clean(), order("String from, @KafkaField(tag = 7) String to"));
+
+        assertRejected(
+                "write `@KafkaField(name = \"From\") String source` or `@KafkaField(tag = 7) String source`",
+                clean(),
+                order("String source, String target"));
+        assertNotes(
+                List.of("[LockRenamed] Field To is now Target"),
+                clean(),
+                order("@KafkaField(name = \"From\") String source, @KafkaField(tag = 7) String target"));
+    }
+
+    @Test
+    void aRenameToARemovedNameIsARename() throws IOException {
+        assertCompiles(clean(), order("String note, String comment"));
+        assertNotes(List.of(REMOVED), clean(), order("String comment"));
+
+        assertRejected("[LockFieldRenamed]", clean(), order("String note"));
+    }
+
+    @Test
+    void aReplacementIsRetiredOrHasAnotherType() throws IOException {
+        assertCompiles(clean(), order("String note, Address address"));
+
+        assertNotes(List.of(REMOVED), clean(), order("String note, Money total"));
+        assertNotes(
+                List.of("[LockBytesChange] Retired.note is retired"),
+                clean(),
+                order("", "String coupon, Money total", "@KafkaRetired record Retired(String note) {}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            int                  | long
+            long                 | double
+            String               | Integer
+            Long                 | Money
+            Money                | Long
+            java.time.Instant    | Money
+            java.math.BigDecimal | Money
+            Map<String, Long>    | List<Money>
+            List<Money>          | Set<Money>
+            """)
+    void aChangedTypeIsAdvisedANewName(String before, String after) throws IOException {
+        assertCompiles(clean(), order(before + " total"));
+
+        assertRejected("newTotal` under that new name", clean(), order(after + " total"));
+    }
+
+    @Test
+    void aLockedFieldCannotStartLater() throws IOException {
+        assertCompiles(clean(), order("String note"));
+
+        assertRejected(
+                "[LockFieldChanged] The range of note",
+                clean(),
+                order(", versions = \"1-2\"", "@KafkaField(versions = \"2+\") String note", ""));
+    }
+
+    @Test
+    void theElementsOfASetCanGainAField() throws IOException {
+        assertCompiles(clean(), order("", "Set<Line> lines", "record Line(String sku, TaggedFields unknown) {}"));
+
+        assertCompiles(
+                clean(), order("", "Set<Line> lines", "record Line(String sku, String size, TaggedFields unknown) {}"));
+    }
+
+    @Test
+    void aRenamedCaseKeepsItsName() throws IOException {
+        assertCompiles(clean(), payment("record Card(String id) implements Payment {}"));
+        String cash = "record Cash() implements Payment {}";
+        assertCompiles(clean(), payment("record Card(String id) implements Payment {}" + cash));
+
+        assertRejected(
+                "write `@KafkaStruct(name = \"Card\")`",
+                clean(),
+                payment("record Credit(String id) implements Payment {}" + cash));
+        assertNotes(
+                List.of("[LockRenamed]"),
+                clean(),
+                payment("@KafkaStruct(name = \"Card\") record Credit(String id) implements Payment {}" + cash));
+    }
+
+    @Test
+    void turningTheAttributeOffIsAnError() throws IOException {
+        assertCompiles(clean(), order("String id"));
+
+        assertRejected("[LockByName]", clean(), source("shop.Order", "@KafkaEvent public record Order(String id) {}"));
+    }
+
+    @Test
+    void onlyAFileWithAnEventByNameGetsFormat4() throws IOException {
+        JavaFileObject key = source("shop.Key", "@KafkaEvent public record Key(String id) {}");
+        assertCompiles(clean(), key);
+        String released = Files.readString(lock());
+        assertTrue(released.contains("\nformat 3\n"), released);
+
+        assertCompiles(clean(), key, order("String id"));
+        assertTrue(Files.readString(lock()).startsWith(released.replace("format 3", "format 4")));
+        assertCompiles(clean("-Awirecord.lock.mode=check"), key, order("String id"));
+        assertRejected(
+                "[LockFieldChanged]",
+                clean(),
+                source("shop.Key", "@KafkaEvent public record Key(int id) {}"),
+                order("String id"));
+    }
+}

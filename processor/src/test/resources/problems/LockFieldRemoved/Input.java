@@ -1,0 +1,10 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+
+class Input {
+
+    @KafkaEvent(byName = true)
+    record Order(String id) {}
+ // ^ note [LockFieldRemoved] Note was removed from Order, so released programs read it as missing from new values. Its name stays reserved for its type. If it was renamed, restore it.
+}
