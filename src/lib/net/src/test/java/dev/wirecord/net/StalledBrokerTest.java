@@ -12,10 +12,14 @@ import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.ListGroupsRequest;
 import dev.wirecord.kafka.ListGroupsRequestBuilder;
 import dev.wirecord.kafka.ListGroupsResponseBuilder;
+import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
+import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.UpdateFeaturesRequest;
+import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.rule.Moment;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.oracle.broker.FreePort;
@@ -23,6 +27,7 @@ import dev.wirecord.oracle.broker.SharedBroker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +64,9 @@ class StalledBrokerTest {
                 KafkaProxy gateway = gateway(network.address());
                 KafkaConnection first = KafkaConnection.open(gateway.address());
                 KafkaConnection second = KafkaConnection.open(gateway.address())) {
+            awaitProbe(network.exchanges());
             network.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
+            network.on(MetadataRequest.class).answerLater(request -> new CompletableFuture<>());
 
             assertServed(first);
             assertServed(second);
@@ -100,8 +107,13 @@ class StalledBrokerTest {
     void aSaslListenerIsProbedOnlyOnce() throws Exception {
         try (MockBroker kafka = startLikeKafka(MockBroker.builder().sasl(USERS));
                 KafkaProxy gateway = gateway(kafka.address())) {
-            assertAnonymousClientIsDisconnected(gateway);
-            assertAnonymousClientIsDisconnected(gateway);
+            // An open connection keeps the probe's entry until its result has arrived.
+            try (RawClient idle = new RawClient(gateway.address())) {
+                negotiate(idle);
+                Await.until("the probe", () -> probeRequests(kafka.exchanges()) >= 2);
+                assertAnonymousClientIsDisconnected(gateway);
+                assertAnonymousClientIsDisconnected(gateway);
+            }
 
             assertEquals(2, probeRequests(kafka.exchanges()));
         }
@@ -123,9 +135,53 @@ class StalledBrokerTest {
 
             try (MockBroker secured = startLikeKafka(broker.sasl(USERS))) {
                 assertAnonymousClientIsDisconnected(gateway);
-                assertEquals(2, probeRequests(secured.exchanges()));
+                Await.until("the second probe", () -> probeRequests(secured.exchanges()) == 2);
             }
         }
+    }
+
+    @Test
+    void aProbeStandsInWhileTheBrokerStalls() throws Exception {
+        try (MockBroker kafka = startLikeKafka(MockBroker.builder());
+                KafkaProxy gateway = gateway(kafka.address());
+                KafkaConnection client = KafkaConnection.open(gateway.address())) {
+            awaitProbe(kafka.exchanges());
+            kafka.on(MetadataRequest.class).answerLater(request -> new CompletableFuture<>());
+
+            assertServed(client);
+            assertServed(client);
+        }
+    }
+
+    @Test
+    void aRuleOfTheProxyProvesNoSession() throws Exception {
+        try (MockBroker kafka = startLikeKafka(MockBroker.builder().sasl(USERS));
+                KafkaProxy gateway = gateway(kafka.address())) {
+            gateway.on(MetadataRequest.class).answer(request -> new MetadataResponseBuilder().build());
+
+            assertAnonymousClientIsDisconnected(gateway);
+        }
+    }
+
+    @Test
+    void theConnectionsOwnCheckOverridesTheProbe() throws Exception {
+        try (MockBroker kafka = startLikeKafka(MockBroker.builder());
+                KafkaProxy gateway = gateway(kafka.address());
+                KafkaConnection earlier = KafkaConnection.open(gateway.address())) {
+            awaitProbe(kafka.exchanges());
+            assertServed(earlier);
+
+            // As a load balancer does once its new brokers have SASL.
+            kafka.on(MetadataRequest.class).disconnect(Moment.BEFORE_HANDLING);
+
+            assertAnonymousClientIsDisconnected(gateway);
+            assertServed(earlier);
+        }
+    }
+
+    /** Waits until the broker has responded to the probe's last request, which alone has this correlation id. */
+    private static void awaitProbe(Exchanges exchanges) {
+        exchanges.await(MetadataRequest.class, exchange -> exchange.id().correlationId() == 0, Duration.ofSeconds(60));
     }
 
     /** Starts a mock that offers SaslHandshake and UpdateFeatures with or without SASL, as Kafka does. */

@@ -138,9 +138,10 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
             relay = channel.pipeline().get(KafkaRelay.class);
             if (relay != null) {
                 connection.setBrokerHost(relay.brokerAddress().getHostString());
+                connection.setSaslDisabledHint(relay.sasl()::isSaslProbablyDisabled);
             }
         }
-        if (relay != null && relay.isSaslDisabled()) {
+        if (relay != null && relay.sasl().isSaslDisabled()) {
             // The filters' own responses then no longer wait for a session check with the broker.
             connection.setBrokerHost("");
             relay = null;

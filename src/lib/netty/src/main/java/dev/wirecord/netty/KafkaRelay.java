@@ -17,7 +17,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
-import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -43,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * connection after its pending writes. It logs the exceptions of both pipelines.
  *
  * <p>If the chain {@linkplain dev.wirecord.net.filter.FilterChain#checksUpstreamSession checks sessions} and the bootstrap has no
- * handler, the first relay to a Kafka broker briefly opens a second connection, to find out whether the listener requires SASL.
+ * handler, a relay to a Kafka broker may briefly open a second connection, to find out whether the listener requires SASL.
+ * The client does not wait for it.
  *
  * <p>Responses may have up to 100 MiB, unless the bootstrap's handler adds another {@link KafkaFrameDecoder}. Netty's
  * default resolver blocks the event loop, so pass a resolved address or set a resolver. The relay logs at most one
@@ -96,9 +96,8 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
         return SocketAddresses.toInet(address);
     }
 
-    /** Returns whether the broker is known to serve this connection without SASL. */
-    boolean isSaslDisabled() {
-        return sasl.isSaslDisabled();
+    SaslDetector sasl() {
+        return sasl;
     }
 
     private void observeRequest(ByteBuf frame) {
@@ -266,9 +265,6 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
     private final class ResponseHandler extends ChannelInboundHandlerAdapter {
         private final ChannelHandlerContext client;
 
-        /** Completes when the SASL probe has ended. Null unless the client's events wait for that. */
-        private @Nullable Promise<Boolean> probed;
-
         ResponseHandler(ChannelHandlerContext client) {
             this.client = client;
         }
@@ -276,37 +272,18 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext broker, Object frame) {
             if (frame instanceof ByteBuf bytes && sasl.onResponse(bytes::nioBuffer) && mayProbe(client)) {
-                probe(broker.channel());
+                sasl.probe(SASL_PROBE, new ProbedBroker(bootstrap(client), broker.channel()));
             }
-            afterProbe(() -> {
-                if (isFiltered(client)) {
-                    var unused = client.write(frame);
-                } else {
-                    ReferenceCountUtil.release(frame);
-                }
-            });
-        }
-
-        private void probe(Channel broker) {
-            Promise<Boolean> end = broker.eventLoop().newPromise();
-            probed = end;
-            end.addListener(done -> probed = null);
-            var unused = sasl.probe(SASL_PROBE, new ProbedBroker(bootstrap(client), broker))
-                    .thenRun(() -> end.setSuccess(true));
-        }
-
-        /** Keeps the order of events, because a promise calls its listeners in order and on the event loop. */
-        private void afterProbe(Runnable event) {
-            if (probed == null) {
-                event.run();
+            if (isFiltered(client)) {
+                var unused = client.write(frame);
             } else {
-                probed.addListener(done -> event.run());
+                ReferenceCountUtil.release(frame);
             }
         }
 
         @Override
         public void channelReadComplete(ChannelHandlerContext broker) {
-            afterProbe(client::flush);
+            client.flush();
         }
 
         @Override
@@ -320,9 +297,7 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
 
         @Override
         public void channelInactive(ChannelHandlerContext broker) {
-            afterProbe(() -> {
-                var unused = client.close();
-            });
+            var unused = client.close();
         }
 
         @Override

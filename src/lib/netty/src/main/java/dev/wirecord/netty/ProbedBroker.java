@@ -43,14 +43,14 @@ final class ProbedBroker implements SaslProbe.Broker {
     }
 
     @Override
-    public CompletionStage<List<ByteBuffer>> sendTwice(ByteBuffer request, Duration timeout) {
+    public CompletionStage<List<ByteBuffer>> sendSeparately(List<ByteBuffer> requests, Duration timeout) {
         CompletableFuture<List<ByteBuffer>> responses = new CompletableFuture<>();
         ChannelFuture connection = bootstrap
                 .option(ChannelOption.AUTO_READ, true)
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel probe) {
-                        probe.pipeline().addLast(new KafkaFrameDecoder(), new Exchange(request, responses));
+                        probe.pipeline().addLast(new KafkaFrameDecoder(), new Exchange(requests, responses));
                     }
                 })
                 .connect(relayed.remoteAddress())
@@ -64,14 +64,14 @@ final class ProbedBroker implements SaslProbe.Broker {
         });
     }
 
-    /** Sends the second request after the first response, because a close with unread bytes could discard that response. */
+    /** Sends each request after the previous response, because a close with unread bytes could discard that response. */
     private static final class Exchange extends SimpleChannelInboundHandler<ByteBuf> {
-        private final ByteBuffer request;
+        private final List<ByteBuffer> requests;
         private final CompletableFuture<List<ByteBuffer>> result;
         private final List<ByteBuffer> responses = new ArrayList<>();
 
-        Exchange(ByteBuffer request, CompletableFuture<List<ByteBuffer>> result) {
-            this.request = request;
+        Exchange(List<ByteBuffer> requests, CompletableFuture<List<ByteBuffer>> result) {
+            this.requests = requests;
             this.result = result;
         }
 
@@ -83,7 +83,7 @@ final class ProbedBroker implements SaslProbe.Broker {
         @Override
         protected void channelRead0(ChannelHandlerContext probe, ByteBuf frame) {
             responses.add(ByteBuffer.wrap(ByteBufUtil.getBytes(frame)));
-            if (responses.size() == 1) {
+            if (responses.size() < requests.size()) {
                 send(probe);
             } else {
                 finish();
@@ -91,7 +91,8 @@ final class ProbedBroker implements SaslProbe.Broker {
         }
 
         private void send(ChannelHandlerContext probe) {
-            var unused = probe.writeAndFlush(Unpooled.wrappedBuffer(request), probe.voidPromise());
+            var unused =
+                    probe.writeAndFlush(Unpooled.wrappedBuffer(requests.get(responses.size())), probe.voidPromise());
         }
 
         @Override

@@ -11,6 +11,7 @@ import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
+import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.UpdateFeaturesRequest;
 import dev.wirecord.net.KafkaConnection;
@@ -21,13 +22,14 @@ import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import io.netty.bootstrap.Bootstrap;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A relay finds out at a client's first response whether the broker has SASL disabled. */
+/** A relay finds out in the background whether the broker has SASL disabled. */
 class SaslProbeTest extends SocketFixture {
 
     private static final SaslUsers USERS = SaslUsers.of(Map.of("alice", "secret"));
@@ -42,11 +44,30 @@ class SaslProbeTest extends SocketFixture {
             String gateway = gateway(SERVES, bootstrap(kafka));
             try (KafkaConnection first = KafkaConnection.open(gateway);
                     KafkaConnection second = KafkaConnection.open(gateway)) {
+                // Only the probe sends Metadata, as its last request.
+                kafka.exchanges().await(MetadataRequest.class, Duration.ofSeconds(TIMEOUT_SECONDS));
                 kafka.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
+                kafka.on(MetadataRequest.class).answerLater(request -> new CompletableFuture<>());
 
                 assertEquals(0, heartbeat(first));
                 assertEquals(0, heartbeat(second));
                 assertEquals(2, probeRequests(kafka));
+            }
+        }
+    }
+
+    @Test
+    void theConnectionsOwnCheckOverridesTheProbe() throws Exception {
+        try (MockBroker kafka = plaintext()) {
+            String gateway = gateway(SERVES, bootstrap(kafka));
+            try (KafkaConnection earlier = KafkaConnection.open(gateway)) {
+                kafka.exchanges().await(MetadataRequest.class, Duration.ofSeconds(TIMEOUT_SECONDS));
+                assertEquals(0, heartbeat(earlier));
+                kafka.on(MetadataRequest.class).fail(KafkaError.SASL_AUTHENTICATION_FAILED);
+
+                try (KafkaConnection anonymous = KafkaConnection.open(gateway)) {
+                    assertThrows(ExecutionException.class, () -> heartbeat(anonymous));
+                }
             }
         }
     }
@@ -66,7 +87,7 @@ class SaslProbeTest extends SocketFixture {
     }
 
     @Test
-    void aProbeWithoutAResponseOnlyDelaysTheClient() throws Exception {
+    void aClientIsServedAlthoughTheProbeGetsNoResponse() throws Exception {
         try (MockBroker kafka = plaintext()) {
             kafka.on(ApiVersionsRequest.class)
                     .forClient("wirecord-sasl-probe")

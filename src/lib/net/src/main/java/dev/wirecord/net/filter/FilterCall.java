@@ -58,6 +58,7 @@ public final class FilterCall {
     private @Nullable Request request;
     private @Nullable Outcome outcome;
     private int upstreamCalls;
+    private boolean hasStalledCheck;
     private long spentNanos;
     private long runningSince;
 
@@ -168,6 +169,12 @@ public final class FilterCall {
                 : session.verify(this, connection, served).thenRun(() -> hasValidSession = true);
     }
 
+    /** Lets the timeout run again, because the filters no longer wait for the session check that is in flight. */
+    synchronized void abandonSessionCheck() {
+        hasStalledCheck = true;
+        runningSince = System.nanoTime();
+    }
+
     private static Outcome outcomeOf(Response result) {
         if (result.hasBody()) {
             return Outcome.RESPONDED;
@@ -269,6 +276,7 @@ public final class FilterCall {
                 .whenComplete((received, error) -> {
                     synchronized (this) {
                         upstreamCalls--;
+                        hasStalledCheck = false;
                         runningSince = System.nanoTime();
                     }
                     if (received != null && received.isDisconnect()) {
@@ -328,7 +336,7 @@ public final class FilterCall {
     long expire(long timeoutNanos) {
         Request expired;
         synchronized (this) {
-            if (upstreamCalls > 0 || request == null) {
+            if (upstreamCalls > (hasStalledCheck ? 1 : 0) || request == null) {
                 // Not zero, which would make the watchdog spin during a long poll.
                 return Math.max(timeoutNanos - spentNanos, timeoutNanos / 8);
             }

@@ -75,15 +75,28 @@ public final class FilterConnection implements AutoCloseable {
      * Sets the host name of the broker that requests are forwarded to. {@linkplain FilterChain#withUpstreamSasl Upstream SASL}
      * needs it for Kerberos, and with it no filter responds itself to a client without a valid SASL session with that broker.
      *
-     * <p>A broker serves only one ApiVersions request before authentication. To check the session, the chain therefore
-     * sends two ApiVersions requests before a connection's first such response. If sessions expire, it sends one before
-     * each later response. If they do not, a principal from a filter or the transport replaces the check.
+     * <p>To check the session, the chain sends two ApiVersions requests before a connection's first such response. Unless it
+     * has seen the client authenticate, it also sends a request that requires a session, normally Metadata without topics. If
+     * sessions expire, it checks before each later response. If they do not, a principal from a filter or the transport
+     * replaces the check.
      *
-     * <p>The check waits for the broker. It is skipped if the broker's ApiVersions response offers no SASL. Kafka's brokers
-     * always offer it, so set an empty host once the transport knows that the listener has SASL disabled.
+     * <p>The check waits for the broker, unless there is a {@linkplain #setSaslDisabledHint hint}. It is skipped if the broker's
+     * ApiVersions response offers no SASL. Kafka's brokers always offer it, so set an empty host once the transport knows that
+     * the broker serves this connection without SASL.
      */
     public void setBrokerHost(String host) {
         brokerHost = Objects.requireNonNull(host, "host");
+    }
+
+    /**
+     * Sets a hint that lets filters respond while the broker stalls. The chain calls it only while a {@linkplain #setBrokerHost
+     * session check} has had no result for a second, and never after a SASL handshake or a failed check on this connection.
+     *
+     * @param isSaslDisabled returns whether the listener probably has SASL disabled, such as from a recent probe on another
+     *     connection. It is called on any thread, and must not block
+     */
+    public void setSaslDisabledHint(BooleanSupplier isSaslDisabled) {
+        upstreamSession.setSaslDisabledHint(Objects.requireNonNull(isSaslDisabled, "isSaslDisabled"));
     }
 
     /**

@@ -37,6 +37,9 @@ final class ProxyConnection implements Handler {
         this.upstream = new Upstream(client, broker, port, dispatcher, rewriter, saslProbe);
         this.filters = FilterStage.before(
                 new RuleChain(dispatcher, RuleChain.Precedence.NEWEST_ONLY, upstream), dispatcher, client.session());
+        client.session()
+                .filters()
+                .ifPresent(chain -> chain.setSaslDisabledHint(upstream.sasl()::isSaslProbablyDisabled));
     }
 
     /** Relays until either side closes the connection. */
@@ -62,7 +65,8 @@ final class ProxyConnection implements Handler {
         // For each request, because the first one can fail over to another broker.
         request.session()
                 .filters()
-                .ifPresent(connection -> connection.setBrokerHost(upstream.isSaslDisabled() ? "" : broker.host()));
+                .ifPresent(
+                        connection -> connection.setBrokerHost(upstream.sasl().isSaslDisabled() ? "" : broker.host()));
         request.session().pause(port.delay());
         request.session().setBusy(false);
         client.awaitRoomForResponse(request);

@@ -186,14 +186,13 @@ final class Upstream implements RuleChain.Terminal {
 
     private PipelineResponse rewrite(PipelineRequest request, ByteBuffer frame) {
         if (checksSession && sasl.onResponse(() -> frame)) {
-            sasl.probe(saslProbe, broker).join();
+            sasl.probe(saslProbe, new ProbedBroker(broker, dispatcher.threads()));
         }
         return rewriter.rewrite(request, frame);
     }
 
-    /** Returns whether the broker is known to serve this connection without SASL. */
-    boolean isSaslDisabled() {
-        return sasl.isSaslDisabled();
+    SaslDetector sasl() {
+        return sasl;
     }
 
     private PipelineResponse.Streamed stream(PipelineRequest request, FrameInput frames) {

@@ -5,7 +5,6 @@ import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.internal.Catalog;
-import dev.wirecord.net.internal.relay.SaslProbe;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Dialer;
 import dev.wirecord.net.internal.transport.Endpoint;
@@ -20,18 +19,14 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to the first working one of a port's upstream addresses. One thread connects, and any may close. */
-final class UpstreamConnection implements AutoCloseable, SaslProbe.Broker {
+final class UpstreamConnection implements AutoCloseable {
     private static final Logger LOG = System.getLogger(UpstreamConnection.class.getName());
     private static final String CLIENT_ID = "wirecord-proxy";
     private static final Duration LAST_CANDIDATE_TIMEOUT = Duration.ofSeconds(30);
@@ -85,24 +80,11 @@ final class UpstreamConnection implements AutoCloseable, SaslProbe.Broker {
         }
     }
 
-    @Override
-    public CompletionStage<List<ByteBuffer>> sendTwice(ByteBuffer request, Duration timeout) {
-        List<ByteBuffer> responses = new ArrayList<>();
-        try (UpstreamConnection other = new UpstreamConnection(port, cluster, tls)) {
-            other.dial(connected().address(), timeout);
-            responses.add(other.call(request.duplicate(), timeout));
-            responses.add(other.call(request.duplicate(), timeout));
-        } catch (SocketTimeoutException e) {
-            return CompletableFuture.failedFuture(e);
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "Broker " + this + " closed the connection of a probe", e);
-        }
-        return CompletableFuture.completedFuture(responses);
-    }
-
-    @Override
-    public void onClose(Runnable action) {
-        transport().onClose(action);
+    /** Opens a second connection to the same address. */
+    UpstreamConnection dialAgain(Duration timeout) throws IOException {
+        UpstreamConnection other = new UpstreamConnection(port, cluster, tls);
+        other.dial(connected().address(), timeout);
+        return other;
     }
 
     private Duration timeout() {
@@ -174,8 +156,7 @@ final class UpstreamConnection implements AutoCloseable, SaslProbe.Broker {
     }
 
     /** Returns the broker's {@code host:port}, or an empty string before the first connection. */
-    @Override
-    public String address() {
+    String address() {
         Connected connected = current;
         return connected == null ? "" : connected.name();
     }

@@ -1,7 +1,6 @@
 package dev.wirecord.net.internal.relay;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
@@ -15,122 +14,172 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tests whether a broker's listener has SASL disabled, once for all open connections to it. A SASL listener closes a connection
- * at its second ApiVersions request, so the probe needs a connection of its own. Unlike a SaslHandshake, that does not count
- * as a failed authentication. Thread-safe.
+ * Tests in the background whether a broker's listener has SASL disabled, and caches the result. A SASL listener closes a
+ * connection without authentication, so the probe needs its own. Behind a load balancer, it may reach another broker than the
+ * client has, so its result is only a hint. Thread-safe.
  */
 public final class SaslProbe {
     private static final Logger LOG = System.getLogger(SaslProbe.class.getName());
 
-    /** Short, because a client waits, and a failed probe only leaves the session check on. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** How long new connections share a probe. The listener of an open connection cannot change. */
+    private static final Duration SHARED_FOR = Duration.ofSeconds(10);
+
+    /** How long a connection may rely on a probe's result, from the first time that it does. */
+    private static final Duration TRUSTED_FOR = Duration.ofMinutes(1);
+
+    /** Long, because a SASL listener logs each probe, and this result never lets a client in. */
+    private static final Duration ENABLED_FOR = Duration.ofHours(1);
 
     /** A client's connection to a broker. */
     public interface Broker {
 
-        /** Returns the address, which must identify the broker's listener. */
+        /** Returns the address of the broker's listener. */
         String address();
 
         /** Runs an action when the connection has closed. */
         void onClose(Runnable action);
 
         /**
-         * Sends a request twice on a new connection, and closes that connection. It may block.
+         * Sends requests one at a time on a new connection, and closes that connection. It must not block.
          *
          * @return the response frames that have arrived before the broker closed the connection. It fails after the timeout
          */
-        CompletionStage<List<ByteBuffer>> sendTwice(ByteBuffer request, Duration timeout);
+        CompletionStage<List<ByteBuffer>> sendSeparately(List<ByteBuffer> requests, Duration timeout);
     }
 
-    private enum Sasl {
-        DISABLED,
-        ENABLED,
-        UNKNOWN
-    }
-
-    /** What is known about one broker address. */
+    /** What is known about one broker address. Guarded by the probe. */
     private static final class Listener {
-        private final AtomicBoolean isProbed = new AtomicBoolean();
-        private final CompletableFuture<Sasl> sasl = new CompletableFuture<>();
-
-        /** Guarded by the probe. */
         private int connections;
+        private @Nullable CompletableFuture<Boolean> isSaslDisabled;
+        private long probedAt;
+        private boolean requiresSasl;
+        private long requiresSaslSince;
+    }
+
+    /** The result of a probe, as one connection sees it. */
+    final class Verdict {
+        private final Listener listener;
+        private final CompletableFuture<Boolean> isSaslDisabled;
+
+        // Guarded by the probe.
+        private boolean isUsed;
+        private long firstUsedAt;
+
+        private Verdict(Listener listener, CompletableFuture<Boolean> isSaslDisabled) {
+            this.listener = listener;
+            this.isSaslDisabled = isSaslDisabled;
+        }
+
+        /** Returns whether the probe has found SASL disabled, and that result is neither revoked nor expired. */
+        boolean isSaslDisabled() {
+            synchronized (SaslProbe.this) {
+                if (listener.requiresSasl || !isSaslDisabled.getNow(false)) {
+                    return false;
+                }
+                if (!isUsed) {
+                    isUsed = true;
+                    firstUsedAt = clock.getAsLong();
+                }
+                return !hasPassed(TRUSTED_FOR, firstUsedAt);
+            }
+        }
+
+        /** Revokes the result for all connections to the address, because one of them has met SASL. */
+        void revoke() {
+            markEnabled(listener);
+        }
     }
 
     private final Map<String, Listener> listeners = new HashMap<>();
+    private final LongSupplier clock;
 
-    public SaslProbe() {}
-
-    /**
-     * Returns whether an ApiVersions response is Kafka's, which offers SaslHandshake with or without SASL. The mock and servers
-     * offer it only if they use it, and a probe would show in the exchanges that their tests check. They lack UpdateFeatures.
-     */
-    static boolean isNeeded(ByteBuffer response, int version) {
-        try {
-            return decode(response, version).apiKeys().stream()
-                    .map(api -> (int) api.apiKey())
-                    .toList()
-                    .containsAll(List.of(ApiKeys.SASL_HANDSHAKE, ApiKeys.UPDATE_FEATURES));
-        } catch (KafkaCodecException e) {
-            return false;
-        }
+    public SaslProbe() {
+        this(System::nanoTime);
     }
 
-    /** Completes with whether the broker serves the connection without SASL. The stage never fails. */
-    CompletionStage<Boolean> isSaslDisabled(Broker broker) {
+    SaslProbe(LongSupplier nanoClock) {
+        this.clock = nanoClock;
+    }
+
+    /** Returns the verdict for a new connection at once, and starts a probe unless there is a recent one. */
+    Verdict verdict(Broker broker, SessionProof proof) {
         String address = broker.address();
-        Listener listener = acquire(address);
-        broker.onClose(() -> release(address, listener));
-        if (!listener.isProbed.getAndSet(true)) {
-            var unused = probe(broker).thenAccept(listener.sasl::complete);
+        CompletableFuture<Boolean> fresh = new CompletableFuture<>();
+        Verdict verdict = acquire(address, fresh);
+        broker.onClose(() -> release(address, verdict.listener));
+        if (verdict.isSaslDisabled.equals(fresh)) {
+            var unused = probe(broker, proof, verdict.listener).thenAccept(fresh::complete);
         }
-        return listener.sasl.thenApply(sasl -> sasl == Sasl.DISABLED);
+        return verdict;
     }
 
-    private synchronized Listener acquire(String address) {
-        Listener listener = listeners.computeIfAbsent(address, any -> new Listener());
+    private synchronized Verdict acquire(String address, CompletableFuture<Boolean> fresh) {
+        Listener listener = listeners.get(address);
+        if (listener == null || (listener.requiresSasl && hasPassed(ENABLED_FOR, listener.requiresSaslSince))) {
+            listener = new Listener();
+            listeners.put(address, listener);
+        }
         listener.connections++;
-        return listener;
+        if (listener.isSaslDisabled == null || (!listener.requiresSasl && hasPassed(SHARED_FOR, listener.probedAt))) {
+            listener.isSaslDisabled = fresh;
+            listener.probedAt = clock.getAsLong();
+        }
+        return new Verdict(listener, listener.isSaslDisabled);
     }
 
-    /**
-     * Forgets a listener with its last connection, because the broker may restart with SASL. ENABLED is safe to keep, and such a
-     * listener logs each probe.
-     */
+    /** Forgets a listener without SASL with its last connection, because the broker may restart with SASL. */
     private synchronized void release(String address, Listener listener) {
-        if (--listener.connections == 0 && listener.sasl.getNow(Sasl.UNKNOWN) != Sasl.ENABLED) {
-            listeners.remove(address);
+        if (--listener.connections == 0 && !listener.requiresSasl) {
+            listeners.remove(address, listener);
         }
     }
 
-    private static CompletionStage<Sasl> probe(Broker broker) {
-        RequestHeader header = new RequestHeader(ApiKeys.API_VERSIONS, 0, 0, "wirecord-sasl-probe");
-        byte[] request = Catalog.FRAMES.encodeRequest(header, new ApiVersionsRequestBuilder().build());
-        return CompletableFuture.completedFuture(ByteBuffer.wrap(request))
-                .thenCompose(frame -> broker.sendTwice(frame, TIMEOUT))
-                .thenApply(SaslProbe::interpret)
+    private synchronized void markEnabled(Listener listener) {
+        listener.requiresSasl = true;
+        listener.requiresSaslSince = clock.getAsLong();
+    }
+
+    private boolean hasPassed(Duration duration, long since) {
+        return clock.getAsLong() - since >= duration.toNanos();
+    }
+
+    /** Starts with ApiVersions twice, because Kafka then closes the connection without counting a failed authentication. */
+    private CompletionStage<Boolean> probe(Broker broker, SessionProof proof, Listener listener) {
+        ByteBuffer apiVersions = encode(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestBuilder().build());
+        List<ByteBuffer> requests =
+                List.of(apiVersions, apiVersions.duplicate(), encode(proof.apiKey(), proof.version(), proof.request()));
+        return CompletableFuture.completedFuture(requests)
+                .thenCompose(frames -> broker.sendSeparately(frames, TIMEOUT))
+                .thenApply(responses -> {
+                    if (responses.size() == requests.size() && proof.isServedIn(responses.get(2))) {
+                        return true;
+                    }
+                    if (!responses.isEmpty() && decodeOffer(responses.get(0), 0).errorCode() == 0) {
+                        markEnabled(listener);
+                    }
+                    return false;
+                })
                 .exceptionally(error -> {
                     LOG.log(
                             Level.DEBUG,
                             "Cannot find out whether broker " + broker.address() + " requires SASL",
                             error);
-                    return Sasl.UNKNOWN;
+                    return false;
                 });
     }
 
-    private static Sasl interpret(List<ByteBuffer> responses) {
-        // A SASL listener responds to any number of requests that it rejects.
-        if (responses.isEmpty()
-                || responses.stream().anyMatch(frame -> decode(frame, 0).errorCode() != 0)) {
-            return Sasl.UNKNOWN;
-        }
-        return responses.size() == 1 ? Sasl.ENABLED : Sasl.DISABLED;
+    private static ByteBuffer encode(int apiKey, int version, Object request) {
+        RequestHeader header = new RequestHeader(apiKey, version, 0, "wirecord-sasl-probe");
+        return ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(header, request));
     }
 
-    private static ApiVersionsResponse decode(ByteBuffer response, int version) {
+    static ApiVersionsResponse decodeOffer(ByteBuffer response, int version) {
         return (ApiVersionsResponse) Catalog.FRAMES
                 .decodeResponse(response.duplicate(), ApiKeys.API_VERSIONS, version)
                 .body();
