@@ -38,6 +38,11 @@ final class SomeTaggedFields extends TaggedFields {
     }
 
     @Override
+    int readVersion() {
+        return readVersion;
+    }
+
+    @Override
     public int size() {
         return fields.count();
     }

@@ -7,8 +7,11 @@ import dev.wirecord.io.Output;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The tagged fields of a struct that its record does not know, in ascending order of their tags (KIP-482). A record with
@@ -122,6 +125,28 @@ public sealed class TaggedFields implements Iterable<TaggedField>, Serializable 
      */
     public boolean existIn(int version) {
         return true;
+    }
+
+    /** Returns the field with a tag, if there is one. */
+    public Optional<TaggedField> get(int tag) {
+        return fields().stream().filter(field -> field.tag() == tag).findFirst();
+    }
+
+    /**
+     * Returns a copy that has {@code field}, in place of any field with the same tag. The copy still {@linkplain #existIn
+     * exists} only from the version in which these fields were read. Encoding rejects a tag that the record declares.
+     */
+    public TaggedFields with(TaggedField field) {
+        int tag = Objects.requireNonNull(field, "field").tag();
+        List<TaggedField> changed = new ArrayList<>(fields());
+        changed.removeIf(other -> other.tag() == tag);
+        changed.add(field);
+        changed.sort((one, other) -> Integer.compareUnsigned(one.tag(), other.tag()));
+        return of(changed, readVersion());
+    }
+
+    int readVersion() {
+        return 0;
     }
 
     /** How many fields there are. */

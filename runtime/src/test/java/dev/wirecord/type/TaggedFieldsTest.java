@@ -15,8 +15,10 @@ import dev.wirecord.io.ByteWriter;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,5 +146,33 @@ class TaggedFieldsTest {
         collector = collector.add(in, 9, 3);
 
         assertEquals(TaggedFields.of(field(4, "0a"), field(9, "0b0c")), collector.toTaggedFields());
+    }
+
+    @Test
+    void getFindsAFieldByItsTag() {
+        TaggedFields fields = TaggedFields.of(field(4, "0a"), field(100, "0b"));
+
+        assertEquals(Optional.of(field(100, "0b")), fields.get(100));
+        assertEquals(Optional.empty(), fields.get(5));
+        assertEquals(Optional.empty(), TaggedFields.EMPTY.get(0));
+    }
+
+    @Test
+    void withInsertsInUnsignedOrderAndReplaces() {
+        TaggedField highest = new TaggedField(-1, ByteBuffer.allocate(0));
+        TaggedFields original = TaggedFields.EMPTY.with(highest).with(field(100, "01"));
+
+        assertEquals(
+                TaggedFields.of(field(4, "03"), field(100, "02"), highest),
+                original.with(field(100, "02")).with(field(4, "03")));
+        assertEquals(TaggedFields.of(field(100, "01"), highest), original);
+    }
+
+    @Test
+    void withKeepsTheVersionInWhichTheFieldsWereRead() {
+        TaggedFields changed = TaggedFields.of(List.of(field(1, "0a")), 3).with(field(100, "0b"));
+
+        assertFalse(changed.existIn(2));
+        assertTrue(changed.existIn(3));
     }
 }
