@@ -197,6 +197,47 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
     }
 
     /**
+     * Returns a copy with another base offset, in memory of its own. The records are neither parsed nor recompressed.
+     *
+     * @throws IllegalArgumentException if the offset is negative, or the last offset would exceed 63 bits
+     * @throws dev.wirecord.error.InvalidValueException if the magic is not 2
+     */
+    public final RecordBatch withBaseOffset(long baseOffset) {
+        byte[] copy = new byte[size];
+        copyTo(ByteBuffer.wrap(copy), baseOffset, partitionLeaderEpoch());
+        return new DefaultBatch(copy, 0, size, 0, budget);
+    }
+
+    /**
+     * Copies this batch into a log with the base offset and leader epoch that a broker assigns, and advances the position of
+     * {@code target}. The records are neither parsed nor recompressed, and this batch does not change. The checksum does not
+     * cover these two fields, and is not verified.
+     *
+     * @throws IllegalArgumentException if the offset is negative, or the last offset would exceed 63 bits
+     * @throws dev.wirecord.error.InvalidValueException if the magic is not 2
+     * @throws java.nio.BufferOverflowException if the batch does not fit. After any exception, {@code target} is unchanged
+     */
+    public final void copyTo(ByteBuffer target, long baseOffset, int partitionLeaderEpoch) {
+        copyTo(target, baseOffset, partitionLeaderEpoch, timestampType(), maxTimestamp());
+    }
+
+    /**
+     * Copies this batch as {@link #copyTo(ByteBuffer, long, int)} does, and also sets its timestamp type and max timestamp.
+     * With {@link TimestampType#LOG_APPEND_TIME}, consumers get {@code maxTimestamp} as the timestamp of every record.
+     *
+     * @throws IllegalArgumentException if the type is {@link TimestampType#NONE}
+     * @throws CorruptBatchException if the checksum must be updated and was invalid, which the new one would hide
+     */
+    public final void copyTo(
+            ByteBuffer target,
+            long baseOffset,
+            int partitionLeaderEpoch,
+            TimestampType timestampType,
+            long maxTimestamp) {
+        BatchCopier.copy(this, target, baseOffset, partitionLeaderEpoch, timestampType, maxTimestamp);
+    }
+
+    /**
      * Returns the records as objects, which stay valid.
      *
      * @return an iterator that throws {@link CorruptBatchException} at the first record that is not one

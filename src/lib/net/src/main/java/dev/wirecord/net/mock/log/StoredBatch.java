@@ -5,7 +5,6 @@ import dev.wirecord.record.Records;
 import dev.wirecord.record.TimestampType;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
-import java.util.zip.CRC32C;
 
 /**
  * A batch in a log: the producer's bytes with the header fields that the broker sets.
@@ -18,12 +17,6 @@ import java.util.zip.CRC32C;
  */
 record StoredBatch(long baseOffset, long lastOffset, long maxTimestamp, long start, Records records) {
 
-    private static final int LEADER_EPOCH = 12;
-    private static final int CHECKSUM = 17;
-    private static final int ATTRIBUTES = 21;
-    private static final int MAX_TIMESTAMP = 35;
-    private static final int LOG_APPEND_TIME = 0x08;
-
     /**
      * Copies a producer's batch, without modifying the original.
      *
@@ -31,13 +24,13 @@ record StoredBatch(long baseOffset, long lastOffset, long maxTimestamp, long sta
      */
     static StoredBatch of(RecordBatch batch, long baseOffset, int leaderEpoch, long start, OptionalLong appendTime) {
         byte[] bytes = new byte[batch.sizeInBytes()];
-        batch.buffer().get(bytes);
-        ByteBuffer.wrap(bytes).putLong(0, baseOffset).putInt(LEADER_EPOCH, leaderEpoch);
-        appendTime.ifPresent(time -> stamp(bytes, time, LOG_APPEND_TIME));
+        long maxTimestamp = appendTime.orElse(batch.maxTimestamp());
+        TimestampType type = appendTime.isPresent() ? TimestampType.LOG_APPEND_TIME : batch.timestampType();
+        batch.copyTo(ByteBuffer.wrap(bytes), baseOffset, leaderEpoch, type, maxTimestamp);
         return new StoredBatch(
                 baseOffset,
                 baseOffset + batch.lastOffset() - batch.baseOffset(),
-                appendTime.orElse(batch.maxTimestamp()),
+                maxTimestamp,
                 start,
                 Records.of(bytes));
     }
@@ -48,18 +41,9 @@ record StoredBatch(long baseOffset, long lastOffset, long maxTimestamp, long sta
             return batch;
         }
         byte[] bytes = new byte[batch.sizeInBytes()];
-        batch.buffer().get(bytes);
-        stamp(bytes, maxTimestamp, 0);
+        // The log assigns the offset and epoch later.
+        batch.copyTo(ByteBuffer.wrap(bytes), 0, -1, TimestampType.CREATE_TIME, maxTimestamp);
         return Records.of(bytes).iterator().next();
-    }
-
-    private static void stamp(byte[] bytes, long time, int timestampType) {
-        ByteBuffer header = ByteBuffer.wrap(bytes);
-        header.putShort(ATTRIBUTES, (short) ((header.getShort(ATTRIBUTES) & ~LOG_APPEND_TIME) | timestampType));
-        header.putLong(MAX_TIMESTAMP, time);
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes, ATTRIBUTES, bytes.length - ATTRIBUTES);
-        header.putInt(CHECKSUM, (int) checksum.getValue());
     }
 
     int sizeInBytes() {
