@@ -3,7 +3,6 @@ package dev.wirecord.frame;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.InvalidValueException;
-import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
@@ -41,6 +40,9 @@ public final class Frames {
     private final ReadLimits limits;
     private final boolean views;
 
+    /** The size of the prefix that decoding expects; 0 if the transport has stripped it. */
+    private final int inputPrefix;
+
     /** For the registry's messages, which are read strictly and within the default limits. */
     public Frames(CodecRegistry registry) {
         this(registry, ReadProfile.STRICT, ReadLimits.DEFAULT);
@@ -48,14 +50,15 @@ public final class Frames {
 
     /** For the registry's messages, which are read as strictly as {@code profile} says. */
     public Frames(CodecRegistry registry, ReadProfile profile, ReadLimits limits) {
-        this(registry, profile, limits, /* views= */ false);
+        this(registry, profile, limits, /* views= */ false, SIZE_PREFIX);
     }
 
-    private Frames(CodecRegistry registry, ReadProfile profile, ReadLimits limits, boolean views) {
+    private Frames(CodecRegistry registry, ReadProfile profile, ReadLimits limits, boolean views, int inputPrefix) {
         this.registry = Objects.requireNonNull(registry, "registry");
         this.profile = Objects.requireNonNull(profile, "profile");
         this.limits = Objects.requireNonNull(limits, "limits");
         this.views = views;
+        this.inputPrefix = inputPrefix;
     }
 
     /**
@@ -80,7 +83,16 @@ public final class Frames {
      * </ul>
      */
     public Frames withViews() {
-        return views ? this : new Frames(registry, profile, limits, /* views= */ true);
+        return views ? this : new Frames(registry, profile, limits, /* views= */ true, inputPrefix);
+    }
+
+    /**
+     * Returns an instance that decodes frames whose size prefix has been stripped, as by Netty's {@code
+     * LengthFieldBasedFrameDecoder} with {@code initialBytesToStrip = 4}. The remaining bytes of the buffer are then exactly
+     * one frame, and offsets in errors count from its header. Encoding still writes the size prefix.
+     */
+    public Frames withUnprefixedInput() {
+        return new Frames(registry, profile, limits, views, /* inputPrefix= */ 0);
     }
 
     /**
@@ -248,7 +260,7 @@ public final class Frames {
      */
     public RequestHeader decodeRequestHeader(ByteBuffer bytes) {
         ByteBuffer frame = firstFrame(bytes);
-        ByteReader in = ByteReader.viewOf(frame, profile, limits).skip(SIZE_PREFIX);
+        ByteReader in = ByteReader.viewOf(frame, profile, limits).skip(inputPrefix);
         RequestHeader header = readRequestHeader(in);
         if (views || frame.hasArray() || header.taggedFields().isEmpty()) {
             return header;
@@ -361,20 +373,34 @@ public final class Frames {
         T body = codec.read(in, version);
         try {
             in.requireEnd();
-        } catch (KafkaCodecException e) {
-            throw e.in(codec.name(), version);
+        } catch (MalformedMessageException e) {
+            throw withAdvice(e, codec).in(codec.name(), version);
         }
         return body;
+    }
+
+    /** Names the fix for a server: librdkafka sends trailing bytes in some requests. */
+    private static MalformedMessageException withAdvice(MalformedMessageException trailing, MessageCodec<?> codec) {
+        return codec.type() == MessageType.REQUEST
+                ? trailing.at(
+                        trailing.reason() + "; use ReadProfile.KAFKA to ignore them, as brokers do",
+                        trailing.offset(),
+                        trailing.remaining())
+                : trailing;
     }
 
     /** Returns a reader that begins after the size prefix and ends with the frame. */
     private ByteReader open(ByteBuffer frame) {
         ByteReader in = views ? ByteReader.viewOf(frame, profile, limits) : ByteReader.of(frame, profile, limits);
-        return in.skip(SIZE_PREFIX);
+        return in.skip(inputPrefix);
     }
 
     /** Returns the buffer itself if it holds exactly one frame, and otherwise a slice with its first frame. */
     private ByteBuffer firstFrame(ByteBuffer bytes) {
+        if (inputPrefix == 0) {
+            FrameBytes.requireSize(bytes.remaining(), limits, 0, bytes.remaining());
+            return bytes;
+        }
         int present = bytes.remaining() - SIZE_PREFIX;
         if (present < 0) {
             throw new MalformedMessageException("expected the int32 size of a frame", 0, bytes.remaining());

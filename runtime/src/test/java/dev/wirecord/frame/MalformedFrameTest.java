@@ -84,7 +84,8 @@ class MalformedFrameTest {
     @Test
     void bytesBehindTheBodyButInsideTheFrame() {
         assertMalformed(
-                "PingRequest v0, byte 20: trailing bytes after the message (2 bytes left)",
+                "PingRequest v0, byte 20: trailing bytes after the message; use ReadProfile.KAFKA to ignore them,"
+                        + " as brokers do (2 bytes left)",
                 hexBuffer("00000012", REQUEST, "aabb"));
         ByteBuffer response = hexBuffer("00000007", RESPONSE, "aa");
         assertEquals(
