@@ -29,7 +29,7 @@ class ArchitectureTest {
         "schemas,     annotation schema schemafile processor.declaration processor.model processor.diagnostic",
         "conversion,  conversation logical schema type",
         "model,       schema processor.conversion",
-        "emit,        annotation logical schema codec processor.conversion processor.model",
+        "emit,        annotation logical schema codec conversation processor.conversion processor.model",
         "lock,        logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "diagnostic,  ''",
     })

@@ -5,9 +5,14 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Identifies the fields of Kafka's APIs that hold secrets. It goes by API key, because a registry may rename messages. */
-final class Secrets {
+/**
+ * Identifies the fields of Kafka's APIs that hold secrets. It goes by API key, because a registry may rename messages.
+ * Generated code and the processor use this class; programs do not need it.
+ */
+@SuppressWarnings("exports") // callers do not need JSpecify
+public final class Secrets {
 
     /** The APIs whose bytes fields are credentials. An envelope carries any request, and thus any secret. */
     private static final Set<Integer> CREDENTIAL_APIS = Set.of(
@@ -40,7 +45,8 @@ final class Secrets {
         return CREDENTIAL_APIS.contains(apiKey) || carriesConfigs(apiKey);
     }
 
-    static boolean carriesConfigs(int apiKey) {
+    /** Returns whether an API has configs, whose values can be secret. */
+    public static boolean carriesConfigs(int apiKey) {
         return CONFIG_APIS.contains(apiKey);
     }
 
@@ -54,13 +60,18 @@ final class Secrets {
         if (CREDENTIAL_APIS.contains(apiKey)) {
             return field.type() == ScalarType.BYTES && !PUBLIC_BYTES.contains(field.name());
         }
+        // The processor's RedactingToStringEmitter uses the same field names.
         return carriesConfigs(apiKey)
                 && field.name().equals("Value")
                 && (isSensitive || namesSecretConfig(struct, "Name") || namesSecretConfig(struct, "Key"));
     }
 
     private static boolean namesSecretConfig(FieldValues struct, String field) {
-        return struct.get(field) instanceof String name
-                && SECRET_CONFIG.matcher(name).find();
+        return struct.get(field) instanceof String name && isSecretConfig(name);
+    }
+
+    /** Returns whether the name of a config suggests that its value is a secret. */
+    public static boolean isSecretConfig(@Nullable String name) {
+        return name != null && SECRET_CONFIG.matcher(name).find();
     }
 }

@@ -107,6 +107,7 @@ public final class RecordEmitter {
                 .recordConstructor(components.build());
         ReleasedMembersEmitter.add(
                 record, struct, released.getOrDefault(struct.className(), ReleasedMembers.NONE), this::type);
+        RedactingToStringEmitter.add(record, struct, message.schema());
         return record;
     }
 
