@@ -22,8 +22,10 @@ import dev.wirecord.rejection.NamedParts;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the error response to any request, of a Kafka API or of a custom API whose response has an {@code int16}
@@ -33,6 +35,9 @@ import java.util.Optional;
  * <p>A {@link KafkaError} field is an error field whatever its name, and a list or set of them gets the error as its
  * only element. Tagged fields and other enums never get the error. The remaining fields have their defaults; an enum
  * with neither code 0 nor a default has its lowest code, and a sealed interface has case 0.
+ *
+ * <p>A message goes into each string field beside a code whose name ends in {@code ErrorMessage}. Many APIs and older
+ * versions have none, and then carry only the code. A message is truncated to 10,000 characters.
  *
  * <p>Clients do not notice every such response:
  *
@@ -49,7 +54,11 @@ import java.util.Optional;
  * a field a valid {@code defaultValue}, make it {@code Optional}, or build the response yourself. Otherwise the server,
  * proxy and mock log a warning and close the connection.
  */
+@SuppressWarnings("exports") // callers do not need JSpecify
 public final class ErrorResponses {
+
+    /** A character takes up to three bytes, and a string holds 32,767. */
+    private static final int MAX_MESSAGE_LENGTH = 10_000;
 
     private final CodecRegistry registry;
     private final boolean limitsSize;
@@ -82,9 +91,14 @@ public final class ErrorResponses {
      * @throws InvalidValueException when the response is built from the request's values and no version can carry them,
      *     or when a wrapper record or adapter in the response rejects its field's value, such as "" or 0
      */
-    @SuppressWarnings("unchecked") // the request record declares its response type
     public <R> Optional<R> create(KafkaRequest<R> request, int version, KafkaError error) {
-        return (Optional<R>) create((Object) request, version, error);
+        return create(request, version, error, null);
+    }
+
+    /** Creates the error response like {@link #create(KafkaRequest, int, KafkaError)}, with an error message or null. */
+    @SuppressWarnings("unchecked") // the request record declares its response type
+    public <R> Optional<R> create(KafkaRequest<R> request, int version, KafkaError error, @Nullable String message) {
+        return (Optional<R>) create((Object) request, version, error, message);
     }
 
     /**
@@ -94,6 +108,11 @@ public final class ErrorResponses {
      * @throws IllegalArgumentException if the record is not a request
      */
     public Optional<Object> create(Object request, int version, KafkaError error) {
+        return create(request, version, error, null);
+    }
+
+    /** Creates the error response like {@link #create(Object, int, KafkaError)}, with an error message or null. */
+    public Optional<Object> create(Object request, int version, KafkaError error, @Nullable String message) {
         MessageCodec<?> codec = codec(request, MessageType.REQUEST);
         MessageCodec<?> response = registry.response(codec.apiKey(), version).codec();
         ErrorPlaces places = ErrorPlacement.of(response.schema(), version, error);
@@ -101,7 +120,9 @@ public final class ErrorResponses {
         FrameCursor in = new FrameCursor(ByteBuffer.wrap(requestBytes(request, version, places)));
         ByteWriter out = new ByteWriter();
         boolean hasError = (in.remaining() == 0 || !isAcksZero(plan, in))
-                && ErrorWriter.unlimited(in).write(template(plan, places), 0, error.code(), out);
+                && ErrorWriter.unlimited(in)
+                        .withMessage(encodable(message))
+                        .write(template(plan, places), 0, error.code(), out);
         return hasError ? Optional.of(newResponse(response, version, out.toByteArray())) : Optional.empty();
     }
 
@@ -116,6 +137,14 @@ public final class ErrorResponses {
      * @throws MalformedMessageException if the request is malformed, or has bytes that another parser could read differently
      */
     public Optional<ByteBuffer> createFrame(ByteBuffer request, KafkaError error) {
+        return createFrame(request, error, null);
+    }
+
+    /**
+     * Creates the error response like {@link #createFrame(ByteBuffer, KafkaError)}, with an error message or null. The message
+     * is omitted if repeating it in every element would exceed the size limit.
+     */
+    public Optional<ByteBuffer> createFrame(ByteBuffer request, KafkaError error, @Nullable String message) {
         RequestId id = RequestId.peek(request);
         MessagePlan plan = MessagePlan.of(registry.request(id.apiKey()), id.apiVersion());
         MessageSchema response = registry.response(id.apiKey()).schema();
@@ -126,16 +155,26 @@ public final class ErrorResponses {
             FrameCursor in = plan.openFrame(request);
             plan.body().skip(in.at(in.position()));
             ErrorWriter writer = limitsSize ? ErrorWriter.limited(in) : ErrorWriter.unlimited(in);
-            if (isAcksZero(plan, in) || !writer.write(template, in.position(), error.code(), out)) {
+            if (isAcksZero(plan, in)
+                    || !writer.withMessage(encodable(message)).write(template, in.position(), error.code(), out)) {
                 return Optional.empty();
             }
         } catch (MalformedMessageException e) {
             throw e.in(plan.schema().name(), plan.version());
         } catch (ErrorWriter.TooLargeException e) {
-            return Optional.empty();
+            return message == null ? Optional.empty() : createFrame(request, error);
         }
         out.patchInt32(0, out.position() - Integer.BYTES);
         return Optional.of(ByteBuffer.wrap(out.toByteArray()));
+    }
+
+    /** Truncates a message and replaces unpaired surrogates, so that text quoted from a request cannot fail the response. */
+    private static @Nullable String encodable(@Nullable String message) {
+        if (message == null) {
+            return null;
+        }
+        String start = message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
+        return new String(start.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
     private ErrorTemplate template(MessagePlan request, ErrorPlaces places) {
@@ -187,8 +226,13 @@ public final class ErrorResponses {
      * @throws InvalidValueException when no version can carry the response's values
      */
     public <R> Optional<R> mark(R response, int version, KafkaError error) {
+        return mark(response, version, error, null);
+    }
+
+    /** Returns the response like {@link #mark(Object, int, KafkaError)}, with an error message or null. */
+    public <R> Optional<R> mark(R response, int version, KafkaError error, @Nullable String message) {
         MessageCodec<R> codec = codec(response, MessageType.RESPONSE);
-        return new ErrorMarker(ErrorPlacement.of(codec.schema(), version, error), error.code())
+        return new ErrorMarker(ErrorPlacement.of(codec.schema(), version, error), error.code(), encodable(message))
                 .mark(codec.schema().body(), values(response, version))
                 .map(values -> record(codec, version, values));
     }

@@ -9,17 +9,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Puts the code of an error into one response. */
 public final class ErrorMarker {
 
     private final ErrorPlaces places;
     private final short code;
+    private final @Nullable String message;
     private boolean found;
 
-    public ErrorMarker(ErrorPlaces places, short code) {
+    public ErrorMarker(ErrorPlaces places, short code, @Nullable String message) {
         this.places = places;
         this.code = code;
+        this.message = message;
     }
 
     /** The response with the code in all places that it has; empty when there is none. */
@@ -38,7 +41,7 @@ public final class ErrorMarker {
             if (places.isCode(field)) {
                 fields.put(field.name(), field.type() instanceof ArrayType ? List.of(code) : code);
             } else if (places.isMessage(field)) {
-                fields.put(field.name(), places.message(field));
+                fields.put(field.name(), message == null ? places.message(field) : message);
             }
         }
         return new FieldValues(fields, values.unknownTags());

@@ -1,7 +1,10 @@
 package dev.wirecord.rejection;
 
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.plan.FieldPlan;
 import dev.wirecord.plan.FrameCursor;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /** The state of writing the errors for one request: the request's bytes, the error code and a memory budget. */
 public final class ErrorWriter {
@@ -27,6 +30,7 @@ public final class ErrorWriter {
     private long budget;
     private short code;
     private boolean hasWrittenCode;
+    private byte @Nullable [] message;
 
     private ErrorWriter(FrameCursor request, long budget) {
         this.request = request;
@@ -41,6 +45,12 @@ public final class ErrorWriter {
     /** Creates a writer without a memory budget. */
     public static ErrorWriter unlimited(FrameCursor request) {
         return new ErrorWriter(request, Long.MAX_VALUE);
+    }
+
+    /** Sets the text of the error message fields, which otherwise have none. */
+    public ErrorWriter withMessage(@Nullable String text) {
+        message = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+        return this;
     }
 
     /**
@@ -60,6 +70,18 @@ public final class ErrorWriter {
         hasWrittenCode = true;
         spend(Short.BYTES);
         out.writeInt16(code);
+    }
+
+    /** Writes the error message into a field, and returns false if there is no message. */
+    boolean writeMessage(FieldPlan field, ByteWriter out) {
+        byte[] text = message;
+        if (text == null) {
+            return false;
+        }
+        spend((long) Short.BYTES + text.length);
+        field.writeLength(out, text.length);
+        out.writeRaw(text);
+        return true;
     }
 
     /** Accounts for bytes of output or of temporary objects, before they are allocated. */

@@ -136,9 +136,15 @@ public final class NamedParts {
                 writer.writeCode(out);
             };
         }
-        return places.isMessage(field.schema())
-                ? Part.constant(encoder.encode(field, places.message(field.schema())))
-                : null;
+        if (!places.isMessage(field.schema())) {
+            return null;
+        }
+        Part noMessage = Part.constant(encoder.encode(field, places.message(field.schema())));
+        return (writer, position, out) -> {
+            if (!writer.writeMessage(field, out)) {
+                noMessage.write(writer, position, out);
+            }
+        };
     }
 
     private @Nullable Part data(FieldPlan field, RequestShape named, boolean isFirst) {

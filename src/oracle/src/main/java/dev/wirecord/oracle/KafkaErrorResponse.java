@@ -16,10 +16,15 @@ public final class KafkaErrorResponse {
 
     /** Returns the body of the response, or null if there is none. */
     public static @Nullable ByteBuffer body(int apiKey, int version, byte[] request, Errors error) {
+        return body(apiKey, version, request, error.exception());
+    }
+
+    /** Returns the body of the response to an exception, which may have a custom message, or null if there is none. */
+    public static @Nullable ByteBuffer body(int apiKey, int version, byte[] request, Throwable exception) {
         AbstractRequest parsed = AbstractRequest.parseRequest(
                         ApiKeys.forId(apiKey), (short) version, new ByteBufferAccessor(ByteBuffer.wrap(request)))
                 .request;
-        AbstractResponse response = parsed.getErrorResponse(0, error.exception());
+        AbstractResponse response = parsed.getErrorResponse(0, exception);
         return response == null
                 ? null
                 : MessageUtil.toByteBufferAccessor(response.data(), (short) version)
