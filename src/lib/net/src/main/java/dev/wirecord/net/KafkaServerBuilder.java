@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.internal.VersionCap;
+import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.dispatch.ServiceConfig;
@@ -213,6 +214,9 @@ public final class KafkaServerBuilder {
      * A later call for the same request replaces the range. The range may exceed the versions of Kafka 4.4, but a
      * {@link #release} caps it.
      *
+     * <p>Start the range of Produce at 0, or librdkafka 2.0 silently stops compressing. Like a broker, the server then
+     * advertises versions 0 to 2, which Kafka 4 has removed, and does not accept them.
+     *
      * <p>A server that restricts SaslHandshake to version 0 does not advertise SaslAuthenticate, so clients send raw
      * tokens.
      *
@@ -221,18 +225,13 @@ public final class KafkaServerBuilder {
      */
     public KafkaServerBuilder versions(Class<?> request, int lowest, int highest) {
         Objects.requireNonNull(request, "request");
-        if (lowest < 0 || lowest > highest || highest > Versions.MAX) {
-            throw new IllegalArgumentException(
-                    "versions of " + request.getSimpleName() + " must satisfy 0 <= lowest <= highest <= " + Versions.MAX
-                            + ", but were " + lowest + " and " + highest);
-        }
-        versions.put(request, Versions.range(lowest, highest));
+        versions.put(request, VersionLimits.range(request, lowest, highest));
         return this;
     }
 
     /**
-     * Adds a filter after those added so far. Filters come after authentication and before the rules, so they see only the APIs
-     * that have a rule or are built in. With any filter, a connection has at most 16 requests in flight, not counting those of
+     * Adds a filter after those added so far. Filters come after authentication and before the rules, so they see only those of
+     * Kafka's APIs that have a rule or a {@link Filter#serve} handler, or are built in. With any filter, a connection has at most 16 requests in flight, not counting those of
      * {@link #concurrentHandlers}.
      */
     public KafkaServerBuilder filter(Filter filter) {

@@ -21,7 +21,6 @@ import dev.wirecord.io.Output;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.KafkaCodecs;
-import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaProxy;
@@ -302,16 +301,6 @@ class CustomApiTest extends SocketFixture {
             String message = assertThrows(UnknownApiException.class, start).getMessage();
             assertTrue(String.valueOf(message).contains("OwnerRequest"), message);
         }
-
-        assertEquals(
-                "requestType must be a custom API, but was dev.wirecord.kafka.MetadataRequest;"
-                        + " use Filter.of to respond to one of Kafka's",
-                assertThrows(
-                                IllegalArgumentException.class,
-                                () -> Filter.serve(
-                                        MetadataRequest.class,
-                                        (request, context) -> context.reject(KafkaError.INVALID_REQUEST)))
-                        .getMessage());
     }
 
     private static void assertServes(String address) throws Exception {

@@ -49,7 +49,12 @@ final class Fetches {
 
     /** Returns how long a failed fetch takes: as long as an empty one, within bounds. */
     static int backoffMs(Request fetch) {
-        return Math.max(MIN_BACKOFF_MS, Math.min(readInt(fetch, "MaxWaitMs"), MAX_BACKOFF_MS));
+        return Math.max(MIN_BACKOFF_MS, Math.min(maxWaitMs(fetch), MAX_BACKOFF_MS));
+    }
+
+    /** Returns how long the client lets a fetch wait for records. */
+    static int maxWaitMs(Request fetch) {
+        return Math.max(readInt(fetch, "MaxWaitMs"), 0);
     }
 
     /** Reads a field without decoding the request; 0 if its version lacks the field. */

@@ -2,6 +2,7 @@ package dev.wirecord.net.filter;
 
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.entity.PartialRejection;
+import dev.wirecord.net.internal.VersionLimits;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -47,8 +48,10 @@ public interface Filter {
     }
 
     /**
-     * Creates a filter that serves a custom API beside Kafka's. It responds to the API's requests itself, and advertises the
-     * versions of its codecs in ApiVersions responses, in place of any that the broker has for that API key.
+     * Creates a filter that serves an API. It responds to the API's requests itself, and advertises the
+     * versions of its codecs in ApiVersions responses, in place of any that the broker has for that API key. For one of
+     * Kafka's APIs, it advertises the stable versions of Kafka 4.4, and works as {@link #serve(Class, int, int, BiFunction)}
+     * describes.
      *
      * <pre>{@code
      * Filter.serve(QuotaRequest.class, (request, context) -> quotas.lookUp(request.topic()).thenApply(QuotaResponse::new));
@@ -66,17 +69,58 @@ public interface Filter {
      *
      * @param handler must be thread-safe and must not block. The connection's next request waits for its stage, unless handlers
      *     are {@linkplain FilterChain#withConcurrentHandlers concurrent}
-     * @throws IllegalArgumentException if the request is a record of Kafka's catalog
+     * @throws IllegalArgumentException if the request is ApiVersions, a SASL request, or one that Kafka added after 4.4
      */
     static <Q extends KafkaRequest<R>, R> Filter serve(
             Class<Q> requestType, BiFunction<Q, FilterContext, CompletionStage<R>> handler) {
-        return new ServedApi<>(requestType, Object.class, handler);
+        return new ServedApi<>(requestType, Object.class, null, handler);
     }
 
     /** Creates a filter that serves a custom API whose request record does not name its response. */
     static <Q, R> Filter serve(
             Class<Q> requestType, Class<R> responseType, BiFunction<Q, FilterContext, CompletionStage<R>> handler) {
-        return new ServedApi<>(requestType, responseType, handler);
+        return new ServedApi<>(requestType, responseType, null, handler);
+    }
+
+    /**
+     * Creates a filter that serves a range of versions of an API, as {@link #serve(Class, BiFunction)} does. A newer catalog does
+     * not widen the range, and a request outside it closes the connection. Versions that Kafka has removed are not served.
+     *
+     * <pre>{@code
+     * // Version 13 has topic ids in place of names.
+     * Filter.serve(ProduceRequest.class, 3, 12, (request, context) -> log.append(request));
+     * }</pre>
+     *
+     * <p>Kafka's APIs, also with a fork's records, are served as on a broker:
+     *
+     * <ul>
+     *   <li>A connection's next request waits for the handler's stage, even with {@linkplain FilterChain#withConcurrentHandlers
+     *       concurrent handlers}, so pipelined batches are stored in order.
+     *   <li>The response to Produce with {@code acks=0} is not sent. If it has an error, the connection closes, which makes the
+     *       producer refresh its metadata.
+     *   <li>A handler of Fetch or ShareFetch has the request's {@code maxWaitMs} in addition to the chain's timeout.
+     *   <li>If the range includes the oldest version of Produce, it is advertised from version 0. Otherwise librdkafka 2.0
+     *       silently stops compressing.
+     * </ul>
+     *
+     * <p>The records and bytes of a request are valid only until the handler's stage has completed.
+     *
+     * @throws IllegalArgumentException unless {@code 0 <= lowest <= highest <= 32767}, or if the request is ApiVersions or a
+     *     SASL request. If the records lack version {@code highest}, it is thrown at start
+     */
+    static <Q extends KafkaRequest<R>, R> Filter serve(
+            Class<Q> requestType, int lowest, int highest, BiFunction<Q, FilterContext, CompletionStage<R>> handler) {
+        return new ServedApi<>(requestType, Object.class, VersionLimits.range(requestType, lowest, highest), handler);
+    }
+
+    /** Creates a filter that serves a range of versions of an API whose request record does not name its response. */
+    static <Q, R> Filter serve(
+            Class<Q> requestType,
+            Class<R> responseType,
+            int lowest,
+            int highest,
+            BiFunction<Q, FilterContext, CompletionStage<R>> handler) {
+        return new ServedApi<>(requestType, responseType, VersionLimits.range(requestType, lowest, highest), handler);
     }
 
     /**

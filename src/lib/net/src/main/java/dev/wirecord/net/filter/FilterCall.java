@@ -303,6 +303,11 @@ public final class FilterCall {
         }
     }
 
+    /** Gives the filters more time for this call, in which a handler may wait for records. */
+    synchronized void extendTimeout(int millis) {
+        spentNanos -= TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
     /** Keeps the client's next request from overtaking the later pieces of this one, until {@link #endSplit}. */
     void beginSplit() {
         splits.incrementAndGet();

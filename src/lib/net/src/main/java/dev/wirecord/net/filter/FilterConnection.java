@@ -11,10 +11,12 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -48,6 +50,7 @@ public final class FilterConnection implements AutoCloseable {
     private volatile String brokerHost = "";
     private volatile @Nullable FilterExecutor executor;
     private volatile boolean isClosing;
+    private volatile Set<Integer> servedApis = Set.of();
 
     private CompletableFuture<Void> previousForwarded = CompletableFuture.completedFuture(null);
 
@@ -64,6 +67,26 @@ public final class FilterConnection implements AutoCloseable {
         this.hasConcurrentHandlers = hasConcurrentHandlers;
         this.remoteAddress = remoteAddress;
         this.states = new AtomicReferenceArray<>(filters.size());
+        for (Filter filter : filters) {
+            if (filter instanceof ServedApi<?, ?> served) {
+                addServedApi(served.apiKey(codecs.registry()));
+            }
+        }
+    }
+
+    /**
+     * Returns the keys of the APIs that have a {@link Filter#serve} handler, whose requests a transport should pass to the filters.
+     * A handler inside another filter is known once it has seen the connection's ApiVersions request.
+     */
+    public Set<Integer> servedApis() {
+        return servedApis;
+    }
+
+    synchronized void addServedApi(int apiKey) {
+        // Immutable, because most connections share the empty set.
+        Set<Integer> added = new HashSet<>(servedApis);
+        added.add(apiKey);
+        servedApis = Set.copyOf(added);
     }
 
     /** Sets the node id of the broker that this connection leads to. */

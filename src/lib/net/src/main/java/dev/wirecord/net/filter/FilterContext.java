@@ -6,7 +6,9 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.rule.RequestContext;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -25,6 +27,16 @@ public interface FilterContext extends RequestContext {
      * @throws IllegalArgumentException if the error is NONE
      */
     <R> CompletionStage<R> reject(KafkaError error);
+
+    /**
+     * Rejects the whole request as {@link #reject(KafkaError)} does, with a message for the client. Responses that have no
+     * {@linkplain ErrorResponses error message field}, such as Metadata and Fetch, carry only the code.
+     *
+     * @throws IllegalArgumentException if the error is NONE
+     */
+    default <R> CompletionStage<R> reject(KafkaError error, String message) {
+        return CompletableFuture.failedFuture(EarlyResult.rejection(error, Objects.requireNonNull(message, "message")));
+    }
 
     /**
      * Sends a request of the filter's own through the later filters, on the client's connection and with its client id. The

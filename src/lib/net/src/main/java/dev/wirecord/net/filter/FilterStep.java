@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes requests to one filter of a chain, or upstream after the last.
@@ -81,21 +82,23 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
 
     private Response recover(Request request, Throwable cause) {
         if (cause instanceof EarlyResult early) {
-            return early.error().map(error -> reject(request, error)).orElse(Response.disconnect());
+            return early.error()
+                    .map(error -> reject(request, error, early.errorMessage()))
+                    .orElse(Response.disconnect());
         }
         if (cause instanceof UnsupportedEntityException) {
             LOG.log(Level.DEBUG, () -> "Rejected " + request, cause);
-            return reject(request, KafkaError.POLICY_VIOLATION);
+            return reject(request, KafkaError.POLICY_VIOLATION, null);
         }
         throw new CompletionException(cause);
     }
 
-    private Response reject(Request request, KafkaError error) {
+    private Response reject(Request request, KafkaError error, @Nullable String message) {
         // In a session the client gets no error yet, so its next request need not wait.
         if (!isOwn && Fetches.isFetch(request) && !Fetches.isIncremental(request)) {
             call.backOff();
         }
-        return request.error(error);
+        return request.error(error, message);
     }
 
     /** Calls user code, and turns whatever it throws into a failed stage. */

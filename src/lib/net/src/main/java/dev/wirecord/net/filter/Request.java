@@ -18,6 +18,7 @@ import dev.wirecord.plan.ElementCounter;
 import dev.wirecord.plan.MessagePlan;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request on its way through the filters. It is decoded only on demand. Immutable and thread-safe.
@@ -201,8 +202,12 @@ public final class Request {
 
     /** Creates an error response, resets a fetch session, or closes the connection if no response can carry the error. */
     Response error(KafkaError error) {
+        return error(error, null);
+    }
+
+    Response error(KafkaError error, @Nullable String message) {
         ErrorResponses errors = isLimited() ? codecs.errors() : codecs.errors().withoutSizeLimit();
-        Response response = errors.createFrame(frame(), Fetches.errorFor(this, error))
+        Response response = errors.createFrame(frame(), Fetches.errorFor(this, error), message)
                 .map(this::errorFrom)
                 .orElse(Response.disconnect());
         // This error has a version of its own, which encoding the record selects.

@@ -9,59 +9,143 @@ import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.schema.Versions;
+import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
-/** Responds to the requests of a custom API, and adds the API to ApiVersions responses. */
+/** Responds to the requests of one API, and adds the API to ApiVersions responses. */
 final class ServedApi<Q, R> implements Filter {
-
     private final Class<Q> requestType;
-    private final TypedAdapter<Q, R> handler;
+    private final Class<? super R> responseType;
+    private final BiFunction<Q, FilterContext, CompletionStage<R>> handler;
+    private final TypedAdapter<Q, R> adapter;
+
+    /** Null if the records are custom, and all of their versions are served. */
+    private final @Nullable Versions range;
 
     ServedApi(
             Class<Q> requestType,
             Class<? super R> responseType,
+            @Nullable Versions range,
             BiFunction<Q, FilterContext, CompletionStage<R>> handler) {
-        Objects.requireNonNull(handler, "handler");
         this.requestType = requestType;
-        this.handler = new TypedAdapter<>(
+        this.responseType = responseType;
+        this.handler = Objects.requireNonNull(handler, "handler");
+        this.adapter = new TypedAdapter<>(
                 requestType, responseType, (request, context, next) -> handler.apply(request, context));
-        // Its versions would be advertised beyond the release that proxy, server and mock accept.
-        if (Catalog.REGISTRY.entries().stream()
-                .anyMatch(entry -> entry.recordName().equals(requestType.getName()))) {
-            throw new IllegalArgumentException("requestType must be a custom API, but was " + requestType.getName()
-                    + "; use Filter.of to respond to one of Kafka's");
+        boolean isInCatalog = Catalog.REGISTRY.entries().stream()
+                .anyMatch(entry -> entry.recordName().equals(requestType.getName()));
+        this.range = isInCatalog ? catalogRange(requestType, range) : range;
+    }
+
+    private static Versions catalogRange(Class<?> requestType, @Nullable Versions stated) {
+        int apiKey = Catalog.REGISTRY.codec(requestType).apiKey();
+        if (ServerAuthenticator.CONNECTION_APIS.contains(apiKey)) {
+            throw new IllegalArgumentException(
+                    "requestType must not be ApiVersions or a SASL request, which are built in," + " but was "
+                            + requestType.getName() + "; use Filter.of to change their responses");
+        }
+        Versions range = stated == null ? ReleaseCap.DEFAULT.stable(apiKey) : stated;
+        if (range.isNone()) {
+            throw new IllegalArgumentException(requestType.getName()
+                    + " has no stable version in Kafka 4.4; pass the lowest and highest version to Filter.serve");
+        }
+        return range;
+    }
+
+    /** Checks both records and the range, so that an invalid one fails at start. */
+    void check(CodecRegistry registry) {
+        adapter.check(registry);
+        Versions known = knownVersions(registry);
+        if (range != null && !known.contains(range.highest())) {
+            throw new IllegalArgumentException("the highest version of " + requestType.getSimpleName()
+                    + " must be within " + known + ", but was " + range.highest());
         }
     }
 
-    /** Checks both records, so that an invalid one fails at start. */
-    void check(CodecRegistry registry) {
-        handler.check(registry);
+    int apiKey(CodecRegistry registry) {
+        return registry.codec(requestType).apiKey();
+    }
+
+    private Versions knownVersions(CodecRegistry registry) {
+        MessageCodec<Q> codec = registry.codec(requestType);
+        return codec.versions().intersect(registry.response(codec.apiKey()).versions());
+    }
+
+    /** Returns whether the API is served as a broker serves it. Without a range, a fork's records count as a custom API. */
+    private boolean isKafkaApi(Codecs codecs, int apiKey) {
+        return range != null && !codecs.customApis().contains(apiKey);
     }
 
     @Override
     public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
-        if (request.apiKey() != ApiKeys.API_VERSIONS) {
-            boolean isServed = request.apiKey()
-                    == request.codecs().registry().codec(requestType).apiKey();
-            return isServed
-                    ? admit(request, context).thenCompose(admitted -> serve(request, context, next))
-                    : next.send(request);
+        CodecRegistry registry = request.codecs().registry();
+        if (request.apiKey() == ApiKeys.API_VERSIONS) {
+            // A filter that another one creates is not checked at start.
+            check(registry);
+            if (context instanceof StepContext own) {
+                own.addServedApi(apiKey(registry));
+            }
+            return next.send(request)
+                    .thenApply(response -> response.hasBody() ? advertise(request, response) : response);
         }
-        // A filter that another one creates is not checked at start.
-        check(request.codecs().registry());
-        return next.send(request).thenApply(response -> response.hasBody() ? advertise(request, response) : response);
+        if (request.apiKey() != apiKey(registry)) {
+            return next.send(request);
+        }
+        if (range != null && !range.contains(request.apiVersion())) {
+            return closeUnsupported(request, context);
+        }
+        return admit(request, context).thenCompose(admitted -> serve(request, context, next));
+    }
+
+    /** Closes the connection as a broker does. Forwarding the request would let a client bypass the handler. */
+    private CompletionStage<Response> closeUnsupported(Request request, FilterContext context) {
+        request.codecs()
+                .log()
+                .log(
+                        Level.INFO,
+                        request.apiKey() + " unsupported",
+                        () -> "Closing the connection from " + context.remoteAddress() + ": " + request
+                                + " is outside the served versions " + range,
+                        null);
+        return completedFuture(Response.disconnect());
     }
 
     private CompletionStage<Response> serve(Request request, FilterContext context, Next next) {
-        CompletionStage<Response> response = handler.filter(request, context, next);
+        if (isKafkaApi(request.codecs(), request.apiKey())) {
+            if (Fetches.isFetch(request) && context instanceof StepContext own) {
+                own.call().extendTimeout(Fetches.maxWaitMs(request));
+            }
+            return (request.expectsResponse() ? adapter : closingOnError(request)).filter(request, context, next);
+        }
+        CompletionStage<Response> response = adapter.filter(request, context, next);
         // Only now, so that handlers are called in request order.
         if (context instanceof StepContext own) {
             own.handlerStarted();
         }
         return response;
+    }
+
+    /** Adapts the handler for Produce with acks=0, whose producer can learn of an error only from a closed connection. */
+    private Filter closingOnError(Request produce) {
+        return new TypedAdapter<Q, R>(
+                requestType,
+                responseType,
+                (request, context, next) -> handler.apply(request, context).thenApply(response -> {
+                    if (response != null) {
+                        ProduceWalk.forEachErrorCode(produce, produce.respond(response), (partition, code) -> {
+                            if (code != 0) {
+                                throw EarlyResult.disconnect();
+                            }
+                        });
+                    }
+                    return response;
+                }));
     }
 
     /** Verifies the session before the handler runs, and not only before its response is sent. */
@@ -76,11 +160,14 @@ final class ServedApi<Q, R> implements Filter {
         if (offer.errorCode() != 0) {
             return response;
         }
-        CodecRegistry registry = request.codecs().registry();
-        MessageCodec<Q> codec = registry.codec(requestType);
-        Versions versions =
-                codec.versions().intersect(registry.response(codec.apiKey()).versions());
-        return Response.encode(plain, frame.header(), VersionLimits.withApi(offer, codec.apiKey(), versions))
+        int apiKey = apiKey(request.codecs().registry());
+        Versions known = knownVersions(request.codecs().registry());
+        Versions versions = range == null ? known : known.intersect(range);
+        if (apiKey == ApiKeys.PRODUCE && isKafkaApi(request.codecs(), apiKey) && versions.contains(known.lowest())) {
+            // Kafka 4 also advertises the Produce versions that it dropped: without them librdkafka does not compress.
+            versions = Versions.range(0, versions.highest());
+        }
+        return Response.encode(plain, frame.header(), VersionLimits.withApi(offer, apiKey, versions))
                 .with(request);
     }
 }

@@ -73,6 +73,10 @@ final class StepContext implements FilterContext {
         }
     }
 
+    void addServedApi(int apiKey) {
+        connection.addServedApi(apiKey);
+    }
+
     FilterCall call() {
         return step.call();
     }
@@ -117,10 +121,7 @@ final class StepContext implements FilterContext {
 
     @Override
     public <R> CompletionStage<R> reject(KafkaError error) {
-        if (Objects.requireNonNull(error, "error") == KafkaError.NONE) {
-            throw new IllegalArgumentException("error must not be NONE");
-        }
-        return CompletableFuture.failedFuture(EarlyResult.rejection(error));
+        return CompletableFuture.failedFuture(EarlyResult.rejection(error, null));
     }
 
     @Override

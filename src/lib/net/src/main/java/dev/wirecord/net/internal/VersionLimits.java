@@ -17,6 +17,7 @@ import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Keeps clients from API versions that a proxy or a filter would have to decode and cannot. */
@@ -25,6 +26,20 @@ public final class VersionLimits {
             Catalog.REGISTRY.codec(ApiVersionsRequest.class).versions();
 
     private VersionLimits() {}
+
+    /**
+     * Returns the range that a user has set for a request.
+     *
+     * @throws IllegalArgumentException if it is not a range of versions
+     */
+    public static Versions range(Class<?> request, int lowest, int highest) {
+        if (lowest < 0 || lowest > highest || highest > Versions.MAX) {
+            throw new IllegalArgumentException(
+                    "versions of " + request.getSimpleName() + " must satisfy 0 <= lowest <= highest <= " + Versions.MAX
+                            + ", but were " + lowest + " and " + highest);
+        }
+        return Versions.range(lowest, highest);
+    }
 
     /** Returns whether a request is an ApiVersions request in a version that the catalog or a registry lacks. */
     public static boolean isTooNew(RequestId id, CodecRegistry registry) {
@@ -108,6 +123,19 @@ public final class VersionLimits {
         }
         apis.sort(Comparator.comparing(ApiVersion::apiKey));
         return ApiVersionsResponseBuilder.from(offer).apiKeys(apis).build();
+    }
+
+    /** Returns an offer in which the APIs of a map, by key, have at most its versions. */
+    public static ApiVersionsResponse intersect(ApiVersionsResponse offer, Map<Integer, Versions> allowed) {
+        ApiVersionsResponse restricted = offer;
+        for (ApiVersion api : offer.apiKeys()) {
+            Versions only = allowed.get((int) api.apiKey());
+            if (only != null) {
+                Versions both = only.intersect(Versions.range(api.minVersion(), api.maxVersion()));
+                restricted = withApi(restricted, api.apiKey(), both);
+            }
+        }
+        return restricted;
     }
 
     /** Returns the offer of an API with at most this version. */

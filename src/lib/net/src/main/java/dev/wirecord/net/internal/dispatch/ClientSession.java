@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -72,6 +73,12 @@ public final class ClientSession {
     /** Returns the filters' state for this connection, if there are filters. */
     public Optional<FilterConnection> filters() {
         return Optional.ofNullable(filters);
+    }
+
+    /** Returns the keys of the APIs that the filters are known to serve. */
+    public Set<Integer> servedApis() {
+        FilterConnection open = filters;
+        return open == null ? Set.of() : open.servedApis();
     }
 
     /** Creates the filters' state for this connection, which is closed with it. */

@@ -8,6 +8,7 @@ import dev.wirecord.net.internal.dispatch.Handler;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.RuleChain;
+import dev.wirecord.net.internal.dispatch.ServedVersions;
 import dev.wirecord.net.internal.relay.SaslProbe;
 import java.io.IOException;
 import java.time.Duration;
@@ -73,7 +74,10 @@ final class ProxyConnection implements Handler {
         port.awaitNotSilent();
         request.session().setBusy(true);
         return versions.accepts(request)
-                ? filters.handle(request)
+                ? ServedVersions.restrict(
+                        request,
+                        filters.handle(request),
+                        () -> versions.limits(request.session().servedApis()))
                 : versions.reject(request).now();
     }
 

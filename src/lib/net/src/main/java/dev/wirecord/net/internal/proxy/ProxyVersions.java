@@ -66,6 +66,14 @@ final class ProxyVersions {
         return ResponseFactory.builtIn(request, VersionLimits.unsupportedVersion(highest));
     }
 
+    /** Returns the caps on the APIs that filters serve, by API key. */
+    Map<Integer, Versions> limits(Set<Integer> served) {
+        Map<Integer, Versions> limits = new HashMap<>();
+        served.forEach(apiKey -> limits.put(apiKey, cap.allowed(apiKey)));
+        limits.values().removeIf(Versions.ALL::equals);
+        return limits;
+    }
+
     /** Returns a broker's offer as clients get it. */
     ApiVersionsResponse narrow(ApiVersionsResponse offer, Set<Integer> apisWithRules) {
         ApiVersionsResponse narrowed = ApiVersionsResponseBuilder.from(offer)

@@ -14,7 +14,6 @@ import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_SupportedFeatureKeyBuilder;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionCap;
-import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.schema.Versions;
@@ -67,35 +66,38 @@ public final class OfferedVersions {
         return served == null ? dispatcher.hasRules(id) || isBuiltIn(id) : served.contains(id.apiVersion());
     }
 
-    /** Returns whether a request is of a custom API that a filter may serve. Only running the filters shows whether one does. */
-    boolean isLeftToFilters(RequestId id) {
+    /**
+     * Returns whether a filter may serve a request. For a custom API, only running the filters shows whether one does.
+     *
+     * @param served the keys of the APIs that the filters are known to serve
+     */
+    boolean isLeftToFilters(RequestId id, Set<Integer> served) {
         return dispatcher.filters().isPresent()
                 && dispatcher.knows(id)
-                && isCustom(id.apiKey())
-                && restrictions.getOrDefault(id.apiKey(), Versions.ALL).contains(id.apiVersion());
+                && (served.contains(id.apiKey()) || isCustom(id.apiKey()))
+                && allowedInFilters(id.apiKey()).contains(id.apiVersion());
+    }
+
+    /** Returns the limits on the APIs that filters may add to an offer, by API key. */
+    Map<Integer, Versions> filterLimits(Set<Integer> served) {
+        Map<Integer, Versions> limits = new TreeMap<>();
+        restrictions.keySet().stream().filter(this::isCustom).forEach(key -> limits.put(key, restriction(key)));
+        served.forEach(key -> limits.put(key, allowedInFilters(key)));
+        limits.values().removeIf(Versions.ALL::equals);
+        return limits;
+    }
+
+    private Versions allowedInFilters(int apiKey) {
+        // A handler names its versions, even if they are newer than the default release.
+        return isCustom(apiKey) || cap.release().isDefault() ? restriction(apiKey) : allowed(apiKey);
+    }
+
+    private Versions restriction(int apiKey) {
+        return restrictions.getOrDefault(apiKey, Versions.ALL);
     }
 
     private boolean isCustom(int apiKey) {
         return registry.api(apiKey).filter(VersionCap::isCustom).isPresent();
-    }
-
-    /** Returns whether {@link #restrictCustomApis} can have any effect. */
-    boolean restrictsCustomApis() {
-        return dispatcher.filters().isPresent()
-                && restrictions.keySet().stream().anyMatch(this::isCustom);
-    }
-
-    /** Applies the restrictions to the custom APIs that filters have added to an offer. */
-    ApiVersionsResponse restrictCustomApis(ApiVersionsResponse offer) {
-        ApiVersionsResponse restricted = offer;
-        for (ApiVersion api : offer.apiKeys()) {
-            Versions only = restrictions.get((int) api.apiKey());
-            if (only != null && isCustom(api.apiKey())) {
-                Versions both = only.intersect(Versions.range(api.minVersion(), api.maxVersion()));
-                restricted = VersionLimits.withApi(restricted, api.apiKey(), both);
-            }
-        }
-        return restricted;
     }
 
     /** Returns the accepted versions of an API. Unlike the advertised ones, they lack the Produce versions that Kafka 4 dropped. */
@@ -164,7 +166,7 @@ public final class OfferedVersions {
         builtIn.forEach(apiKey -> served.put(apiKey, versions(Catalog.REGISTRY, apiKey)));
         dispatcher.apisWithRules().forEach(apiKey -> served.put(apiKey, versions(registry, apiKey)));
         served.putAll(fallbackVersions);
-        if (restrictions.getOrDefault(ApiKeys.SASL_HANDSHAKE, Versions.ALL).highest() == 0) {
+        if (restriction(ApiKeys.SASL_HANDSHAKE).highest() == 0) {
             // kafka-clients sends SaslAuthenticate whenever it is advertised, even where v0 requires raw tokens.
             served.remove(ApiKeys.SASL_AUTHENTICATE);
         }
@@ -177,7 +179,7 @@ public final class OfferedVersions {
 
     private ApiVersion offer(int apiKey, Versions versions) {
         // Kafka 4 also advertises the Produce versions that it dropped: without them librdkafka does not compress.
-        int lowest = apiKey == ApiKeys.PRODUCE && !restrictions.containsKey(apiKey) ? 0 : versions.lowest();
+        int lowest = apiKey == ApiKeys.PRODUCE ? restriction(apiKey).lowest() : versions.lowest();
         return new ApiVersionsResponse_ApiVersionBuilder()
                 .apiKey((short) apiKey)
                 .minVersion((short) lowest)

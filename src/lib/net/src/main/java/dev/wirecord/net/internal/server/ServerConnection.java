@@ -1,8 +1,6 @@
 package dev.wirecord.net.internal.server;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.kafka.ApiVersionsResponse;
-import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.ClientSession;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
@@ -11,8 +9,8 @@ import dev.wirecord.net.internal.dispatch.Handler;
 import dev.wirecord.net.internal.dispatch.ObserverStage;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
-import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.dispatch.RuleChain;
+import dev.wirecord.net.internal.dispatch.ServedVersions;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
@@ -45,11 +43,11 @@ public final class ServerConnection implements Handler {
 
     private CompletionStage<PipelineResponse> route(PipelineRequest request) throws IOException {
         boolean isToken = request.exchange().isToken();
-        if (!isToken && (offered.accepts(request.id()) || offered.isLeftToFilters(request.id()))) {
-            CompletionStage<PipelineResponse> response = filters.handle(request);
-            return request.id().apiKey() == ApiKeys.API_VERSIONS && offered.restrictsCustomApis()
-                    ? response.thenApply(offer -> restrict(request, offer))
-                    : response;
+        if (!isToken && (offered.accepts(request.id()) || isLeftToFilters(request))) {
+            return ServedVersions.restrict(
+                    request,
+                    filters.handle(request),
+                    () -> offered.filterLimits(request.session().servedApis()));
         }
         if (isToken || request.id().apiKey() == ApiKeys.API_VERSIONS) {
             return builtIns.handle(request);
@@ -59,21 +57,14 @@ public final class ServerConnection implements Handler {
     }
 
     private CompletionStage<PipelineResponse> afterFilters(PipelineRequest request) throws IOException {
-        if (offered.isLeftToFilters(request.id()) && !offered.accepts(request.id())) {
+        if (isLeftToFilters(request) && !offered.accepts(request.id())) {
             throw new UnsupportedRequestException(request.id());
         }
         return rules.handle(request);
     }
 
-    private PipelineResponse restrict(PipelineRequest request, PipelineResponse response) {
-        if (!(response instanceof PipelineResponse.Frame frame)) {
-            return response;
-        }
-        Object offer = Catalog.FRAMES
-                .decodeResponse(
-                        frame.bytes(), ApiKeys.API_VERSIONS, request.id().apiVersion())
-                .body();
-        return ResponseFactory.builtIn(request, offered.restrictCustomApis((ApiVersionsResponse) offer));
+    private boolean isLeftToFilters(PipelineRequest request) {
+        return offered.isLeftToFilters(request.id(), request.session().servedApis());
     }
 
     @Override

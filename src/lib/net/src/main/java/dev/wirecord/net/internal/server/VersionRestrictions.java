@@ -2,6 +2,7 @@ package dev.wirecord.net.internal.server;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.SaslAuthenticateRequest;
@@ -29,7 +30,10 @@ public final class VersionRestrictions {
         Map<Integer, Versions> byApiKey = new HashMap<>();
         ranges.forEach((request, range) -> {
             MessageCodec<?> codec = requestCodec(request, BUILT_IN.contains(request) ? Catalog.REGISTRY : registry);
-            if (!codec.versions().contains(range)) {
+            // Produce can be advertised from version 0, as brokers do.
+            boolean isFromZero = codec.apiKey() == ApiKeys.PRODUCE && range.lowest() == 0;
+            if (!codec.versions().contains(range.highest())
+                    || !(isFromZero || codec.versions().contains(range.lowest()))) {
                 throw new IllegalArgumentException("versions of " + request.getSimpleName() + " must be within "
                         + codec.versions() + ", but were " + range);
             }
