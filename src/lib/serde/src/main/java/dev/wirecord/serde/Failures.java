@@ -2,6 +2,7 @@ package dev.wirecord.serde;
 
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnsupportedVersionException;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -54,7 +55,11 @@ final class Failures {
                 + fieldPath(cause).orElse("").replaceAll("\\[[^]]*]", "");
     }
 
-    private static Optional<String> fieldPath(Throwable cause) {
+    /** Returns the path of the field that a codec's exception is about. */
+    static Optional<String> fieldPath(Throwable cause) {
+        if (cause instanceof MalformedMessageException malformed) {
+            return malformed.fieldPath();
+        }
         if (cause instanceof InvalidValueException invalid) {
             return invalid.fieldPath();
         }

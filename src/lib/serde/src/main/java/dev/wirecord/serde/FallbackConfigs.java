@@ -6,7 +6,6 @@ import static dev.wirecord.serde.WirecordSerde.VALUE_FALLBACK_FORMAT_CONFIG;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,10 @@ final class FallbackConfigs {
             throw new ConfigException(
                     "Missing required config " + VALUE_FALLBACK_FORMAT_CONFIG + ": set it to json or schema-registry");
         }
-        return new Fallback<>(format(format), instantiate(type), null);
+        FallbackFormat parsed = format(format);
+        Deserializer<?> previous =
+                SerdeConfigs.instantiate(VALUE_FALLBACK_DESERIALIZER_CONFIG, type, Deserializer.class);
+        return new Fallback<>(parsed, previous, null);
     }
 
     /** Configures a fallback with the consumer's configs, as it was configured when it was the only deserializer. */
@@ -55,20 +57,6 @@ final class FallbackConfigs {
                     value.toString().trim().toUpperCase(Locale.ROOT).replace('-', '_'));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(VALUE_FALLBACK_FORMAT_CONFIG, value, "it must be json or schema-registry");
-        }
-    }
-
-    private static Deserializer<?> instantiate(Object value) {
-        Class<?> type = (Class<?>) ConfigDef.parseType(VALUE_FALLBACK_DESERIALIZER_CONFIG, value, ConfigDef.Type.CLASS);
-        try {
-            return type.asSubclass(Deserializer.class).getConstructor().newInstance();
-        } catch (ClassCastException | ReflectiveOperationException e) {
-            ConfigException error = new ConfigException(
-                    VALUE_FALLBACK_DESERIALIZER_CONFIG,
-                    type.getName(),
-                    "it must be a Deserializer with a public no-argument constructor that succeeds");
-            error.initCause(e);
-            throw error;
         }
     }
 }

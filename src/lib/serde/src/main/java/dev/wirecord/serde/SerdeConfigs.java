@@ -152,6 +152,22 @@ final class SerdeConfigs {
         }
     }
 
+    /** Creates an instance of the class that a config names. */
+    static <T> T instantiate(String config, Object value, Class<T> supertype) {
+        Class<?> type = (Class<?>) ConfigDef.parseType(config, value, ConfigDef.Type.CLASS);
+        try {
+            return type.asSubclass(supertype).getConstructor().newInstance();
+        } catch (ClassCastException | ReflectiveOperationException e) {
+            ConfigException error = new ConfigException(
+                    config,
+                    type.getName(),
+                    "it must be a " + supertype.getSimpleName()
+                            + " with a public no-argument constructor that succeeds");
+            error.initCause(e);
+            throw error;
+        }
+    }
+
     static ConfigException invalid(String name, @Nullable Object value, Exception cause) {
         ConfigException error = new ConfigException(name, value, cause.getMessage());
         error.initCause(cause);

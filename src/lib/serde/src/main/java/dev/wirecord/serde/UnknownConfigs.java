@@ -15,6 +15,8 @@ final class UnknownConfigs {
             WirecordSerde.VALUE_VERSION_CONFIG,
             WirecordSerde.VALUE_FALLBACK_DESERIALIZER_CONFIG,
             WirecordSerde.VALUE_FALLBACK_FORMAT_CONFIG,
+            DryRunSerializer.SERIALIZER_CONFIG,
+            DryRunSerializer.SAMPLE_INTERVAL_CONFIG,
             WirecordSerde.KEY_TOPICS_CONFIG,
             WirecordSerde.KEY_CLASS_CONFIG,
             WirecordSerde.KEY_VERSION_CONFIG);

@@ -27,6 +27,7 @@ final class ValueEncoder<T> {
 
     private ValueEncoder(
             MessageCodec<T> codec, String versions, int fixedVersion, @Nullable ToIntFunction<T> versionChoice) {
+        UnstoredFields.warn(codec);
         this.codec = codec;
         this.versions = versions;
         this.fixedVersion = fixedVersion;

@@ -35,6 +35,7 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     private final boolean configurable;
     // A fallback from withFallback takes the place of one from the configs.
     private final boolean hasOwnFallback;
+    private final transient FallbackLog fallbackLog = new FallbackLog(System::nanoTime);
     private transient volatile @Nullable ByTopic<MessageCodec<T>> codecs;
     private transient volatile @Nullable Fallback<?> fallback;
 
@@ -49,6 +50,9 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
             @Nullable Fallback<?> fallback,
             boolean hasOwnFallback) {
         requireDistinct(codecs, fallback);
+        if (codecs != null) {
+            codecs.all().forEach(UnstoredFields::warn);
+        }
         this.configurable = configurable;
         this.hasOwnFallback = hasOwnFallback;
         this.codecs = codecs;
@@ -74,7 +78,8 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     /**
      * Returns a copy that passes data in the topic's previous format, with its headers, to the previous deserializer. The
      * choice depends on the first bytes, never on a failed decode, so a corrupt or newer value remains an error. The copy
-     * also configures and closes the fallback, and does not wrap its exceptions.
+     * also configures and closes the fallback, and does not wrap its exceptions. It logs the use of the fallback at level
+     * INFO, at most once an hour for each topic.
      *
      * @throws IllegalArgumentException if a version of the record starts with the same bytes as the format
      */
@@ -125,6 +130,9 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
             }
             FallbackConfigs.configure(previous, configs, isKey);
         }
+        if (mapping != null) {
+            mapping.all().forEach(UnstoredFields::warn);
+        }
         // The codecs last, so that no other thread decodes the previous format without its fallback.
         fallback = previous;
         codecs = mapping;
@@ -172,6 +180,7 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
         }
         Fallback<?> previous = fallback;
         if (previous != null && previous.accepts(codec, topic, headers, array, offset, length)) {
+            fallbackLog.record(topic);
             return previous.read(
                     codec.recordType(), topic, headers, Arrays.copyOfRange(array, offset, offset + length));
         }

@@ -1,0 +1,100 @@
+package dev.wirecord.serde;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.annotation.KafkaEvent;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a serde logs about its fallback, and about fields that its codec lacks. */
+class MigrationLogTest {
+
+    @KafkaEvent
+    record Ping(int count) {}
+
+    private static final String ORDER = """
+            @KafkaEvent(adapters = Order.Cents.class)
+            @SuppressWarnings("wirecord")
+            public class Order extends Base {
+                public Map<String, List<Line>> lines = Map.of();
+                public Money total;
+
+                record Amount(long cents) {}
+
+                static class Cents {
+                    static Amount toWire(Money money) { return new Amount(money.cents); }
+                    static Money fromWire(Amount amount) { return new Money(); }
+                }
+            }
+            class Money { long cents; String formatted; }
+            class Line extends Base { public String sku; }
+            """;
+
+    private final CapturedLog log = new CapturedLog(WirecordSerde.class);
+
+    @AfterEach
+    void restoreLog() {
+        log.close();
+    }
+
+    @Test
+    void theFallbackIsLoggedOnlyWhenItIsUsed() {
+        Deserializer<Ping> both =
+                WirecordDeserializer.of(Ping.class).withFallback(FallbackFormat.JSON, (topic, data) -> new Ping(0));
+
+        both.deserialize("new", WirecordSerializer.of(Ping.class).serialize("new", new Ping(1)));
+        both.deserialize("old", "{}".getBytes(UTF_8));
+        both.deserialize("old", "{}".getBytes(UTF_8));
+
+        assertEquals(
+                List.of("INFO The fallback deserializer is still in use for topic old; values so far: 1"), log.lines());
+    }
+
+    @Test
+    void theFallbackIsLoggedAgainAfterAnHour() {
+        AtomicLong now = new AtomicLong();
+        FallbackLog usage = new FallbackLog(now::get);
+
+        usage.record("old");
+        now.set(FallbackLog.INTERVAL.toNanos() - 1);
+        usage.record("old");
+        now.incrementAndGet();
+        usage.record("old");
+
+        assertEquals(
+                List.of("1", "3"),
+                log.lines().stream().map(line -> line.replaceAll(".* ", "")).toList());
+    }
+
+    @Test
+    void aFieldOfANewerSuperclassIsReported(@TempDir Path directory) throws Exception {
+        Path old = directory.resolve("old");
+        Path next = directory.resolve("next");
+        WirecordSerde.of(Generation.compile(
+                next, "Order", ORDER + "class Base { public String tenant = \"acme\"; transient int hash; }"));
+        assertEquals(List.of(), log.lines());
+        Generation.compile(old, "Order", ORDER + "class Base {}");
+        Files.copy(
+                next.resolve("shop/Base.class"), old.resolve("shop/Base.class"), StandardCopyOption.REPLACE_EXISTING);
+
+        try (var loader = new URLClassLoader(new URL[] {old.toUri().toURL()})) {
+            WirecordSerde.of(loader.loadClass("shop.Order"));
+
+            assertEquals(
+                    List.of("WARNING shop.Line has the fields [tenant]", "WARNING shop.Order has the fields [tenant]"),
+                    log.lines().stream()
+                            .map(line -> line.replaceFirst(", which the codec of shop.Order lacks.*", ""))
+                            .toList());
+        }
+    }
+}
