@@ -87,6 +87,11 @@ final class ConversionException extends KafkaCodecException {
         return error.in(codec.name(), version, pathIn(codec, version, message));
     }
 
+    /** Returns whether this names a field of the message itself, so that its path needs no search. */
+    boolean namesFieldOf(MessageCodec<?> codec) {
+        return !field.isEmpty() && struct.equals(codec.name());
+    }
+
     private <T> @Nullable String pathIn(MessageCodec<T> codec, int version, T message) {
         if (field.isEmpty()) {
             return struct.isEmpty()
@@ -94,7 +99,7 @@ final class ConversionException extends KafkaCodecException {
                     : FieldFinder.findIn(struct, struct, codec, version, message);
         }
         String own = field + element;
-        String path = struct.equals(codec.name()) ? own : FieldFinder.findIn(struct, own, codec, version, message);
+        String path = namesFieldOf(codec) ? own : FieldFinder.findIn(struct, own, codec, version, message);
         return path == null ? own : path;
     }
 }

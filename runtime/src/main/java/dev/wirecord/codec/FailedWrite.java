@@ -22,12 +22,13 @@ final class FailedWrite {
      */
     static <T> RuntimeException explain(
             RuntimeException error, MessageCodec<T> codec, int version, ByteWriter out, int start, T message) {
-        // A failed conversion names its field. Repeating it would double the time for each level of nested messages.
-        if (error instanceof ConversionException) {
+        // A path is found in a write that looks for nulls, which can stop at another fault, so the error must come from
+        // such a write too. Otherwise the write is not repeated: that would double the time for each nested message.
+        boolean hasPath = error instanceof ConversionException conversion && conversion.namesFieldOf(codec);
+        if (hasPath) {
             out.truncate(start);
         }
-        RuntimeException exact =
-                error instanceof ConversionException ? error : find(error, codec, version, out, start, message);
+        RuntimeException exact = hasPath ? error : find(error, codec, version, out, start, message);
         if (exact instanceof ConversionException rejected) {
             return rejected.whileWriting(codec, version, message);
         }
