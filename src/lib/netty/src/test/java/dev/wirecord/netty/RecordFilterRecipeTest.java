@@ -99,13 +99,13 @@ class RecordFilterRecipeTest extends SocketFixture {
         Function<String, CompletionStage<SecretKey>> keys =
                 user -> supplyAsync(() -> new SecretKeySpec(new byte[16], "AES"), pool);
         // tag::encrypt[]
-        Filter encryption =
-                (request, context, next) -> keys.apply(context.principal().orElse("anonymous"))
-                        .thenCompose(key -> Filter.records(
-                                        "payments"::equals,
-                                        (topic, record, client) -> encrypt(key, record),
-                                        (topic, record, client) -> decrypt(key, record))
-                                .filter(request, context, next));
+        Filter encryption = (request, context, next) -> context.lookup(
+                        keys.apply(context.principal().orElse("anonymous")))
+                .thenCompose(key -> Filter.records(
+                                "payments"::equals,
+                                (topic, record, client) -> encrypt(key, record),
+                                (topic, record, client) -> decrypt(key, record))
+                        .filter(request, context, next));
         // end::encrypt[]
         kafka.topic("payments").create(1);
         String gateway = relay(FilterChain.of(encryption), kafka.address());

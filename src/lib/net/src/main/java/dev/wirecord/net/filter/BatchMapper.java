@@ -207,7 +207,7 @@ final class BatchMapper {
                 }
                 // Its text can contain keys, host names or the data of other clients.
                 String message = "the record filter failed; the gateway's log has the cause";
-                if (NetworkFailures.caused(e)) {
+                if (OutageException.caused(e) || NetworkFailures.caused(e)) {
                     fail(record, NetworkFailures.PRODUCE_ERROR, message, e, /* isTemporary= */ true);
                 } else {
                     fail(record, KafkaError.INVALID_RECORD, message, e, isIoFailure(e));

@@ -52,6 +52,9 @@ final class FailureResponses {
      * @param isForwarded whether the broker may have handled the request
      */
     static Response afterException(Request request, Throwable cause, boolean isForwarded) {
+        if (OutageException.caused(cause)) {
+            return afterTimeout(request);
+        }
         if (request.isCustom()) {
             return request.error(KafkaError.UNKNOWN_SERVER_ERROR);
         }

@@ -39,6 +39,26 @@ public interface FilterContext extends RequestContext {
     }
 
     /**
+     * Declares a stage as a lookup in another service, such as a key store. Any failure of it becomes an {@link
+     * OutageException}, so that clients retry the request. A {@linkplain #reject rejection} stays a rejection.
+     *
+     * <pre>{@code
+     * return context.lookup(keys.load(user)).thenCompose(key -> next.send(encrypt(request, key)));
+     * }</pre>
+     *
+     * @return a stage with the same result. Failures of the stages that depend on it are not outages
+     */
+    default <T> CompletionStage<T> lookup(CompletionStage<T> stage) {
+        return stage.exceptionally(error -> {
+            Throwable cause = FilterStep.unwrap(error);
+            if (cause instanceof EarlyResult early) {
+                throw early;
+            }
+            throw cause instanceof TopicLookupException topics ? topics : new OutageException("a lookup failed", cause);
+        });
+    }
+
+    /**
      * Sends a request of the filter's own through the later filters, on the client's connection and with its client id. The
      * client never sees the response. A broker closes the connection if it does not support the version.
      *

@@ -22,6 +22,8 @@ public interface RecordMapper {
      * @param topic the topic's name, also if the request has only its id
      * @param record valid until the method returns; its {@link Record#batch() batch} is already decompressed
      * @throws RecordRejectedException to reject the record with a message for the client
+     * @throws OutageException if a service that the mapper needs is unavailable. Producers retry the batch, and a share
+     *     group gets the record again when its lock has expired
      * @throws Exception to reject the record without a message; the exception is logged. An {@link IOException}, also as a
      *     cause, marks an outage: a share group gets the record again only when its lock has expired. After a network
      *     failure or a timeout, such as {@link java.net.ConnectException}, producers also retry the batch
