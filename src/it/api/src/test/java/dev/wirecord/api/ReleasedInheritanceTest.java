@@ -3,9 +3,7 @@ package dev.wirecord.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.codec.MessageCodec;
 import java.io.IOException;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,19 +30,6 @@ class ReleasedInheritanceTest extends ReleasedValuesContract {
     @Override
     boolean hasUnknownTags(StoredValue stored) {
         return stored.name().equals("forwarded");
-    }
-
-    /** Imports only the schema without a tag gap, because the release could not import the other one. */
-    @Test
-    @Override
-    void importedCodecsReadAndWriteStoredValues(@TempDir Path directory) throws Exception {
-        StoredValue stored = new StoredValue(ROOT, "deposit", "Loaned", 2);
-        Path schemas = Files.createDirectory(directory.resolve("schemas"));
-        Files.copy(stored.schemaFile(), schemas.resolve("Loaned.json"));
-        try (URLClassLoader loader = Compilation.loader(Compilation.importSchemas(schemas, directory))) {
-            MessageCodec<?> codec = Compilation.importedCodec(loader, stored.message());
-            stored.assertMatchesBytes(codec, codec.decodeWithVersion(stored.bytes()));
-        }
     }
 
     @Test
