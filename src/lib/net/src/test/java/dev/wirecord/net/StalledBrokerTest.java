@@ -154,6 +154,22 @@ class StalledBrokerTest {
     }
 
     @Test
+    void theConnectionClosesIfTheBrokerStopsDuringAStalledCheck() throws Exception {
+        try (MockBroker kafka = startLikeKafka(MockBroker.builder());
+                KafkaProxy gateway = gateway(kafka.address());
+                RawClient client = new RawClient(gateway.address())) {
+            negotiate(client);
+            awaitProbe(kafka.exchanges());
+            kafka.on(MetadataRequest.class).answerLater(request -> new CompletableFuture<>());
+            assertEquals(2, client.add(0, LIST_GROUPS).send().readCorrelationId());
+
+            stop(kafka);
+
+            assertEquals(List.of(), client.readUntilClosed());
+        }
+    }
+
+    @Test
     void aRuleOfTheProxyProvesNoSession() throws Exception {
         try (MockBroker kafka = startLikeKafka(MockBroker.builder().sasl(USERS));
                 KafkaProxy gateway = gateway(kafka.address())) {

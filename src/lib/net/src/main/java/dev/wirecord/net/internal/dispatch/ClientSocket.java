@@ -242,6 +242,11 @@ public final class ClientSocket {
         queue.unsent().forEach(dispatcher::finish);
     }
 
+    /** Returns whether a filter's own request has outlived the client's, so that its failure cannot close the connection. */
+    public boolean hasOutlivedItsOrigin(PipelineRequest request) {
+        return queue.isCompletedAndOpen(request);
+    }
+
     /** Closes the connection because its upstream has closed. Pending handlers get only the linger time. */
     public void closeSoon() {
         synchronized (this) {

@@ -27,6 +27,7 @@ public final class PipelineRequest {
     private volatile @Nullable RequestFrame<?> decoded;
     private volatile @Nullable Outcome failure;
     private volatile boolean isLast;
+    private volatile boolean isCompletedAndOpen;
     private volatile boolean isServedConcurrently;
     private volatile boolean needsWholeResponse;
     private final AtomicBoolean isUndecodable = new AtomicBoolean();
@@ -113,6 +114,15 @@ public final class PipelineRequest {
         if (origin != null) {
             origin.markLast();
         }
+    }
+
+    void markCompletedAndOpen() {
+        isCompletedAndOpen = true;
+    }
+
+    /** Returns whether the client's request has got a response that leaves the connection open. */
+    boolean isCompletedAndOpen() {
+        return origin == null ? isCompletedAndOpen : origin.isCompletedAndOpen();
     }
 
     boolean isLast() {

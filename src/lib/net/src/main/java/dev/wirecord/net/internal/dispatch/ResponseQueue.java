@@ -92,6 +92,11 @@ final class ResponseQueue {
         return true;
     }
 
+    /** Returns whether the client's request has got its response, and can therefore no longer close the connection. */
+    synchronized boolean isCompletedAndOpen(PipelineRequest request) {
+        return request.isCompletedAndOpen();
+    }
+
     /** Counts the latest request as {@linkplain PipelineRequest#isServedConcurrently served}. Call it before {@link #complete}. */
     synchronized void countAsServed() {
         served++;
@@ -102,6 +107,8 @@ final class ResponseQueue {
         boolean isLast = response instanceof PipelineResponse.Close || request.isLast();
         if (isLast) {
             rejectRequests();
+        } else {
+            request.markCompletedAndOpen();
         }
         if (isDiscarding) {
             return false;

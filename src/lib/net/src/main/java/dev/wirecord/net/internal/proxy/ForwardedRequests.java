@@ -74,8 +74,8 @@ final class ForwardedRequests {
         pending.remove(request);
     }
 
-    synchronized boolean hasPending() {
-        return !pending.isEmpty();
+    synchronized List<PipelineRequest> pending() {
+        return List.copyOf(pending.keySet());
     }
 
     /** Returns whether a client's acks=0 request was forwarded, and no response has confirmed its arrival. */

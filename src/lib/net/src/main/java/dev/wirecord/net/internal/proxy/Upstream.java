@@ -23,6 +23,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -144,8 +145,8 @@ final class Upstream implements RuleChain.Terminal {
             logFailure(e);
         } finally {
             broker.close();
-            boolean hasPending = forwarded.hasPending();
-            if (hasPending && !hasResponded) {
+            List<PipelineRequest> pending = forwarded.pending();
+            if (!pending.isEmpty() && !hasResponded) {
                 broker.demote();
             }
             synchronized (this) {
@@ -154,7 +155,7 @@ final class Upstream implements RuleChain.Terminal {
             }
             forwarded.close();
             // A pending request closes the connection in its turn.
-            if (!hasPending) {
+            if (pending.stream().allMatch(client::hasOutlivedItsOrigin)) {
                 client.closeSoon();
             }
         }
