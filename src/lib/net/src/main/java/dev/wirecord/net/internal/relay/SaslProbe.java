@@ -66,12 +66,14 @@ public final class SaslProbe {
     final class Verdict {
         private final Listener listener;
         private final CompletableFuture<Boolean> isSaslDisabled;
+        private final boolean startsProbe;
 
         // Guarded by the probe.
         private boolean isUsed;
         private long firstUsedAt;
 
-        private Verdict(Listener listener, CompletableFuture<Boolean> isSaslDisabled) {
+        private Verdict(Listener listener, CompletableFuture<Boolean> isSaslDisabled, boolean startsProbe) {
+            this.startsProbe = startsProbe;
             this.listener = listener;
             this.isSaslDisabled = isSaslDisabled;
         }
@@ -110,16 +112,15 @@ public final class SaslProbe {
     /** Returns the verdict for a new connection at once, and starts a probe unless there is a recent one. */
     Verdict verdict(Broker broker, SessionProof proof) {
         String address = broker.address();
-        CompletableFuture<Boolean> fresh = new CompletableFuture<>();
-        Verdict verdict = acquire(address, fresh);
+        Verdict verdict = acquire(address);
         broker.onClose(() -> release(address, verdict.listener));
-        if (verdict.isSaslDisabled.equals(fresh)) {
-            var unused = probe(broker, proof, verdict.listener).thenAccept(fresh::complete);
+        if (verdict.startsProbe) {
+            var unused = probe(broker, proof, verdict.listener).thenAccept(verdict.isSaslDisabled::complete);
         }
         return verdict;
     }
 
-    private synchronized Verdict acquire(String address, CompletableFuture<Boolean> fresh) {
+    private synchronized Verdict acquire(String address) {
         Listener listener = listeners.get(address);
         if (listener == null || (listener.requiresSasl && hasPassed(ENABLED_FOR, listener.requiresSaslSince))) {
             listener = new Listener();
@@ -127,10 +128,11 @@ public final class SaslProbe {
         }
         listener.connections++;
         if (listener.isSaslDisabled == null || (!listener.requiresSasl && hasPassed(SHARED_FOR, listener.probedAt))) {
-            listener.isSaslDisabled = fresh;
+            listener.isSaslDisabled = new CompletableFuture<>();
             listener.probedAt = clock.getAsLong();
+            return new Verdict(listener, listener.isSaslDisabled, /* startsProbe= */ true);
         }
-        return new Verdict(listener, listener.isSaslDisabled);
+        return new Verdict(listener, listener.isSaslDisabled, /* startsProbe= */ false);
     }
 
     /** Forgets a listener without SASL with its last connection, because the broker may restart with SASL. */
