@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
@@ -101,11 +102,8 @@ class FrontEndSampleTest extends ServiceFixture {
             });
             assertEquals(expected, consumed);
             assertEquals(Map.of(ORDERS, 500L), consumer.endOffsets(List.of(ORDERS)));
-            assertEquals(
-                    123,
-                    consumer.offsetsForTimes(Map.of(ORDERS, START_TIME + 123))
-                            .get(ORDERS)
-                            .offset());
+            var found = consumer.offsetsForTimes(Map.of(ORDERS, START_TIME + 123));
+            assertEquals(123, Objects.requireNonNull(found.get(ORDERS)).offset());
         }
 
         try (KafkaConnection client = KafkaConnection.open(address)) {

@@ -137,6 +137,7 @@ public final class Broker {
     }
 
     /** Reads until there are minBytes or an error, or maxWaitMs has passed. The session id 0 declines a fetch session. */
+    @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
     private CompletionStage<FetchResponse> poll(FetchRequest request, long startNanos) {
         // Registered before the read, so that no append is missed.
         var wakeUp = new CompletableFuture<Boolean>();

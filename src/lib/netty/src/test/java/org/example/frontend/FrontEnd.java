@@ -12,7 +12,7 @@ import java.util.List;
 public final class FrontEnd {
     private FrontEnd() {}
 
-    @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement of NioEventLoopGroup.
+    @SuppressWarnings({"deprecation", "AddressSelection"}) // Netty 4.1 lacks the replacement of NioEventLoopGroup.
     public static void main(String[] args) {
         var address = new InetSocketAddress("127.0.0.1", Integer.parseInt(args[0]));
         var broker = new Broker(List.of(args).subList(1, args.length), () -> address);

@@ -23,7 +23,7 @@ import org.apache.kafka.common.TopicPartition;
  *
  * <p>The arguments are the commands of other proxies, separated by {@code --}. In a command, {@code %1$d} is the proxy's port
  * and {@code %2$d} the broker's. It may start with {@code --name=NAME}, and with {@code --adds-prefix} if the proxy adds the
- * topic prefix itself.
+ * topic prefix itself. With {@code --own-log} it is a server with a log of its own, which is filled like the broker's.
  *
  * <p>System properties:
  *
@@ -98,6 +98,7 @@ final class ProxyLoad {
         int end = words.contains("--") ? words.indexOf("--") : words.size();
         String name = "other";
         String prefix = PREFIX;
+        boolean hasOwnLog = false;
         int start = 0;
         for (; words.get(start).startsWith("--"); start++) {
             String option = words.get(start);
@@ -105,11 +106,18 @@ final class ProxyLoad {
                 name = option.substring("--name=".length());
             } else if (option.equals("--adds-prefix")) {
                 prefix = "";
+            } else if (option.equals("--own-log")) {
+                hasOwnLog = true;
             } else {
-                throw new IllegalArgumentException("option must be --name=NAME or --adds-prefix, but was " + option);
+                throw new IllegalArgumentException(
+                        "option must be --name=NAME, --adds-prefix or --own-log, but was " + option);
             }
         }
-        targets.add(Target.start(name, words.subList(start, end), freePort(), broker, prefix));
+        Target target = Target.start(name, words.subList(start, end), freePort(), broker, prefix);
+        targets.add(target);
+        if (hasOwnLog) {
+            Work.produce(target, Work.READ, Work.CONSUME.count(), Map.of());
+        }
         startOthers(words.subList(Math.min(end + 1, words.size()), words.size()), broker);
     }
 
