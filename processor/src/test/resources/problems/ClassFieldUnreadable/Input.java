@@ -8,9 +8,13 @@ class Input {
     @KafkaEvent
     static class Order {
         private boolean paid;
-                     // ^ [ClassFieldUnreadable] paid of Order cannot be read. Add the getter `public boolean isPaid()` or, if it need not be stored, make it transient.
+                     // ^ [ClassFieldUnreadable] paid of Order cannot be read. Add the getter `public boolean isPaid()`.
         private String note;
-                    // ^ [ClassFieldUnreadable] note of Order cannot be read. Add the getter `public String getNote()` or, if it need not be stored, make it transient.
+                    // ^ [ClassFieldUnreadable] note of Order cannot be read, because getNote() returns Optional<String> and not String. Give both the same type, or add the getter `public String note()`.
+        private String code;
+                    // ^ [ClassFieldUnreadable] code of Order cannot be read, because getCode() is not accessible. Make that method public.
+        private final String kind = "order";
+                          // ^ [ClassFieldUnreadable] kind of Order cannot be read. Add the getter `public String getKind()` or, if it need not be stored, make it transient.
 
         void setPaid(boolean paid) {}
 
@@ -19,14 +23,21 @@ class Input {
         Optional<String> getNote() {
             return Optional.ofNullable(note);
         }
+
+        void setCode(String code) {}
+
+        private String getCode() {
+            return code;
+        }
     }
 
     static class Money {
-        private final long cents;
-                        // ^ [ClassFieldUnreadable] cents of Money cannot be read. Add the getter `public long getCents()` or, if it need not be stored, make it transient. If you cannot edit the class, use an adapter: a class X with `static W toWire(Input.Money)` and `static Input.Money fromWire(W)` for a supported type W. Write `adapters = X.class` on the message, or `@KafkaField(adapter = X.class)` on the component.
+        private final char unit;
+                        // ^ [ClassFieldUnreadable] unit of Money cannot be read. Add the getter `public char getUnit()`. If you cannot edit the class, use an adapter: a class X with `static W toWire(Input.Money)` and `static Input.Money fromWire(W)` for a supported type W. Write `adapters = X.class` on the message, or `@KafkaField(adapter = X.class)` on the component.
+                        // ^ [UnsupportedType] char has no Kafka encoding. Use an adapter: a class X with `static W toWire(char)` and `static char fromWire(W)` for a supported type W. Write `adapters = X.class` on the message, or `@KafkaField(adapter = X.class)` on the component.
 
-        Money(long cents) {
-            this.cents = cents;
+        Money(char unit) {
+            this.unit = unit;
         }
     }
 

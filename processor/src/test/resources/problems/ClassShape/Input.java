@@ -6,7 +6,7 @@ import java.util.HashMap;
 class Input {
 
     @KafkaEvent
- // ^ [ClassShape] Base cannot be encoded, because it is abstract. Move @KafkaEvent to each subclass or, for several event types in one topic, to a sealed interface that they implement.
+ // ^ [ClassShape] Base cannot be encoded, because it is abstract and not sealed. For several event types in one topic, declare it `sealed` and list its subclasses after `permits`; otherwise move @KafkaEvent to each subclass.
     abstract static class Base {}
 
     @KafkaEvent

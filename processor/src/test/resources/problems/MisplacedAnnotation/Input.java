@@ -11,10 +11,10 @@ class Input {
   //^ [MisplacedAnnotation] @KafkaEnum applies only to an enum. Move it there, or remove it.
 
     @KafkaCode(0) record Alone() {}
-  //^ [MisplacedAnnotation] @KafkaCode applies only to an enum constant, or a record or class that implements a sealed interface. Move it there, or remove it.
+  //^ [MisplacedAnnotation] @KafkaCode applies only to an enum constant, or a case of a sealed interface or sealed abstract class. Move it there, or remove it.
 
     @KafkaUnknown int field;
-  //^ [MisplacedAnnotation] @KafkaUnknown applies only to an enum constant, or a record or class that implements a sealed interface. Move it there, or remove it.
+  //^ [MisplacedAnnotation] @KafkaUnknown applies only to an enum constant, or a case of a sealed interface or sealed abstract class. Move it there, or remove it.
 
     interface Names {
         @KafkaRetired record Retired() {}

@@ -144,7 +144,7 @@ public final class CodecProcessor extends AbstractProcessor {
 
     /** Returns whether a codec was written. */
     private boolean processMessage(TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(elements(), compiled);
+        MessagePipeline pipeline = new MessagePipeline(processingEnv, compiled);
         MessageModel message = pipeline.run(type).orElse(null);
         if (pipeline.awaitsLombok()) {
             awaitingLombok = type;
@@ -164,7 +164,7 @@ public final class CodecProcessor extends AbstractProcessor {
 
     /** A record that no message of this compilation uses may be used by one of another. */
     private void processStruct(TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(elements(), compiled);
+        MessagePipeline pipeline = new MessagePipeline(processingEnv, compiled);
         Optional<StructModel> model = pipeline.runStruct(type);
         // In a message it has been checked with that message's versions and adapters.
         if (isOver(pipeline, type, !inMessages.contains(type.toString()))) {
@@ -185,7 +185,7 @@ public final class CodecProcessor extends AbstractProcessor {
     }
 
     private void checkTypeAnnotations(RoundEnvironment round) {
-        for (Diagnostics diagnostics : TypeAnnotations.check(elements(), round)) {
+        for (Diagnostics diagnostics : TypeAnnotations.check(elements(), processingEnv.getTypeUtils(), round)) {
             reporter.print(diagnostics, processingEnv.getMessager());
         }
     }

@@ -2,8 +2,8 @@ package dev.wirecord.processor;
 
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.model.MessageModel;
+import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.util.Elements;
 
 /**
  * A message, and what became of it.
@@ -17,14 +17,17 @@ import javax.lang.model.util.Elements;
 record ListedMessage(
         TypeElement type, MessageModel model, MessageDeclaration declaration, boolean isComplete, boolean isPending) {
 
-    static ListedMessage read(Elements elements, CompiledTypes compiled, TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(elements, compiled);
+    static ListedMessage read(ProcessingEnvironment environment, CompiledTypes compiled, TypeElement type) {
+        MessagePipeline pipeline = new MessagePipeline(environment, compiled);
         MessageModel model = pipeline.run(type).orElse(null);
         if (model == null) {
             return new ListedMessage(type, null, null, false, pipeline.isUnresolved());
         }
-        boolean isComplete =
-                model.isRetired() || elements.getTypeElement(model.codecName().canonicalName()) != null;
+        boolean isComplete = model.isRetired()
+                || environment
+                                .getElementUtils()
+                                .getTypeElement(model.codecName().canonicalName())
+                        != null;
         return new ListedMessage(type, model, pipeline.declaration(), isComplete, !isComplete);
     }
 }

@@ -16,14 +16,17 @@ import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Optional;
 import java.util.Set;
+import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
+import javax.lang.model.util.Types;
 
 /** From an annotated type to the model, or to the problems that stand between them. */
 final class MessagePipeline {
 
     private final Elements elements;
+    private final Types types;
     private final CompiledTypes compiled;
     private final Diagnostics diagnostics = new Diagnostics();
     private MessageDeclaration declaration;
@@ -31,9 +34,10 @@ final class MessagePipeline {
     private boolean unresolved;
     private boolean awaitsLombok;
 
-    MessagePipeline(Elements elements, CompiledTypes compiled) {
+    MessagePipeline(ProcessingEnvironment environment, CompiledTypes compiled) {
         this.compiled = compiled;
-        this.elements = elements;
+        this.elements = environment.getElementUtils();
+        this.types = environment.getTypeUtils();
     }
 
     /** Declares, checks and models a message; empty when there are problems, or a type is still to come. */
@@ -41,7 +45,7 @@ final class MessagePipeline {
         if (!isMessageType(type)) {
             return Optional.empty();
         }
-        DeclarationReader reader = new DeclarationReader(elements, diagnostics, type);
+        DeclarationReader reader = new DeclarationReader(elements, types, diagnostics, type);
         declaration = reader.readMessage();
         records = reader.records();
         // Whether Lombok runs before or after this processor, the members that it adds are visible from the next round.
@@ -59,7 +63,7 @@ final class MessagePipeline {
         if (DeclarationReader.isConcreteClass(type) || !isRecord(type, KafkaStruct.class, "struct")) {
             return Optional.empty();
         }
-        DeclarationReader reader = new DeclarationReader(elements, diagnostics, type);
+        DeclarationReader reader = new DeclarationReader(elements, types, diagnostics, type);
         StructDeclaration struct = reader.readStruct();
         unresolved = reader.isUnresolved();
         if (!unresolved) {
@@ -73,7 +77,9 @@ final class MessagePipeline {
     }
 
     private boolean isMessageType(TypeElement type) {
-        if (!MessageAnnotations.isEvent(type) || type.getKind() != ElementKind.CLASS) {
+        if (!MessageAnnotations.isEvent(type)
+                || type.getKind() != ElementKind.CLASS
+                || MessageAnnotations.isSealedEvent(type)) {
             return MessageAnnotations.isSealedEvent(type) || isRecord(type, MessageAnnotations.of(type), "message");
         }
         if (!DeclarationReader.isConcreteClass(type)) {
@@ -81,8 +87,8 @@ final class MessagePipeline {
                     DeclarationReader.anchor(type, KafkaEvent.class),
                     ClassProblem.CLASS_SHAPE,
                     type.getSimpleName(),
-                    "is abstract",
-                    "Move @KafkaEvent to each subclass or, for several event types in one topic, to a sealed interface that they implement");
+                    "is abstract and not sealed",
+                    "For several event types in one topic, declare it `sealed` and list its subclasses after `permits`; otherwise move @KafkaEvent to each subclass");
         }
         return DeclarationReader.isConcreteClass(type);
     }

@@ -119,7 +119,8 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     private List<ListedMessage> readMessages() {
         return messages.stream()
-                .map(name -> ListedMessage.read(elements(), compiled, elements().getTypeElement(name)))
+                .map(name ->
+                        ListedMessage.read(processingEnv, compiled, elements().getTypeElement(name)))
                 .toList();
     }
 
@@ -154,7 +155,7 @@ public final class ProviderProcessor extends AbstractProcessor {
     private List<ListedMessage> earlier(List<ListedMessage> current) {
         return index.others(compiled).stream()
                 .filter(type -> !messages.contains(type.toString()))
-                .map(type -> ListedMessage.read(elements(), compiled, type))
+                .map(type -> ListedMessage.read(processingEnv, compiled, type))
                 .filter(other -> other.isComplete() && !DistinctKeys.isTaken(other, current))
                 .toList();
     }

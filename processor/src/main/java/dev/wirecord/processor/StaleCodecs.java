@@ -64,7 +64,7 @@ final class StaleCodecs {
         if (lastModified(StandardLocation.SOURCE_OUTPUT, ClassName.get(type).topLevelClassName(), ".java") > 0) {
             return false;
         }
-        MessagePipeline pipeline = new MessagePipeline(elements, compiled);
+        MessagePipeline pipeline = new MessagePipeline(environment, compiled);
         Optional<MessageModel> model = pipeline.run(type);
         // An error must be reported. A missing type is left to the build tool, which recompiles the classes that use
         // it.

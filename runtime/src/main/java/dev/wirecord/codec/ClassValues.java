@@ -1,10 +1,12 @@
 package dev.wirecord.codec;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,76 @@ public final class ClassValues {
             return new LinkedHashSet<>(set);
         }
         return value instanceof Optional<?> optional ? optional.map(content -> copy(content, depth - 1)) : value;
+    }
+
+    /** Returns whether a field has a value, or an equal one. */
+    public static boolean isSame(@Nullable Object actual, @Nullable Object value) {
+        return actual == value || Objects.deepEquals(actual, value);
+    }
+
+    /** Returns whether a field has a stored collection. Of the mutable copy that it was given, only the size is compared. */
+    @SuppressWarnings({"ReferenceEquality", "UndefinedEquals"}) // Where equals is undefined, the field is not watched.
+    public static boolean isSame(@Nullable Collection<?> actual, @Nullable Collection<?> copy, Collection<?> stored) {
+        return actual != null && (actual == copy ? actual.size() == stored.size() : actual.equals(stored));
+    }
+
+    /** Replaces the elements of a final collection, unless it already has them. */
+    @SuppressWarnings("UndefinedEquals") // Where equals is undefined, the elements are replaced.
+    public static <E> void fill(String struct, String field, @Nullable Collection<E> target, Collection<E> elements) {
+        if (target != null && !target.equals(elements)) {
+            modify(struct, field, () -> {
+                target.clear();
+                target.addAll(elements);
+            });
+        }
+    }
+
+    /** Replaces the entries of a final map, unless it already has them. */
+    public static <K, V> void fill(String struct, String field, @Nullable Map<K, V> target, Map<K, V> entries) {
+        if (target != null && !target.equals(entries)) {
+            modify(struct, field, () -> {
+                target.clear();
+                target.putAll(entries);
+            });
+        }
+    }
+
+    private static void modify(String struct, String field, Runnable change) {
+        try {
+            change.run();
+        } catch (UnsupportedOperationException e) {
+            throw notRestorable(struct, field, "it is unmodifiable");
+        }
+    }
+
+    /** Rejects a final field that lacks its stored value. A collection may have copied or sorted its elements. */
+    public static void requireRestored(String struct, String field, @Nullable Object actual, Object stored) {
+        boolean isRestored;
+        if (stored instanceof Collection<?> elements) {
+            isRestored = actual instanceof Collection<?> own && own.size() == elements.size();
+        } else if (stored instanceof Map<?, ?> entries) {
+            isRestored = actual instanceof Map<?, ?> own && own.size() == entries.size();
+        } else {
+            isRestored = isSame(actual, stored);
+        }
+        if (!isRestored) {
+            throw notRestorable(struct, field, "it differs from the stored value");
+        }
+    }
+
+    /** Rejects a final collection before it is written, given the results of two calls of its getter. */
+    public static void requireFillable(String struct, String field, @Nullable Object first, @Nullable Object second) {
+        if (first != second) {
+            throw notRestorable(struct, field, "its getter returns a copy or a view");
+        }
+    }
+
+    private static RuntimeException notRestorable(String struct, String field, String reason) {
+        return ConversionException.inField(
+                struct,
+                field,
+                new IllegalArgumentException("the final field cannot be restored, because " + reason
+                        + "; give it a constructor parameter, or remove `final` and add a setter"));
     }
 
     /** Creates the exception for an instance of a subclass, whose own fields would be lost. */

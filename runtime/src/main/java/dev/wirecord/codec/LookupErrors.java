@@ -4,6 +4,7 @@ import dev.wirecord.error.DuplicateCodecException;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.schema.MessageType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -51,7 +52,11 @@ final class LookupErrors {
     }
 
     private static String sealedEventAdvice(Class<?> recordType) {
-        for (Class<?> implemented : recordType.getInterfaces()) {
+        List<Class<?>> supertypes = new ArrayList<>(List.of(recordType.getInterfaces()));
+        if (recordType.getSuperclass() != null) {
+            supertypes.add(recordType.getSuperclass());
+        }
+        for (Class<?> implemented : supertypes) {
             if (implemented.isSealed()) {
                 return ". If it is a case of a sealed event, use " + implemented.getName() + " instead";
             }

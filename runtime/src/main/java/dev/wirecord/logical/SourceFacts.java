@@ -13,15 +13,29 @@ import java.util.List;
  * @param wrappers the component names of the {@code @KafkaValue} records around the value or its elements, outermost first
  * @param keyWrappers the same for the keys of a map
  * @param dropsTags whether the field is a set of records of which none, at any depth, keeps unknown tagged fields
+ * @param isInteger whether the field is a decimal that holds a {@code BigInteger}
+ * @param aliases the names that Jackson gives a field of a class, if they differ from its JSON name and its component
+ * @param typeProperty the member in which Jackson writes the type id of the class; empty for a wrapper object
+ * @param typeIds the type ids of the class; only its first field that is not retired has them
  */
 public record SourceFacts(
-        boolean isRetired, String component, List<String> wrappers, List<String> keyWrappers, boolean dropsTags) {
+        boolean isRetired,
+        String component,
+        List<String> wrappers,
+        List<String> keyWrappers,
+        boolean dropsTags,
+        boolean isInteger,
+        List<String> aliases,
+        String typeProperty,
+        List<String> typeIds) {
 
     /** The facts of an ordinary field. */
-    public static final SourceFacts NONE = new SourceFacts(false, "", List.of(), List.of(), false);
+    public static final SourceFacts NONE =
+            new SourceFacts(false, "", List.of(), List.of(), false, false, List.of(), "", List.of());
 
     /** The facts of a retired field. */
-    public static final SourceFacts OF_RETIRED = new SourceFacts(true, "", List.of(), List.of(), false);
+    public static final SourceFacts OF_RETIRED =
+            new SourceFacts(true, "", List.of(), List.of(), false, false, List.of(), "", List.of());
 
     // Exported schemas and compiled codecs contain these, so they must not change.
     private static final String RETIRED = "retired";
@@ -29,6 +43,10 @@ public record SourceFacts(
     private static final String WRAPPER = "wrapper=";
     private static final String KEY_WRAPPER = "key-wrapper=";
     private static final String DROPS_TAGS = "drops-tags";
+    private static final String INTEGER = "integer";
+    private static final String ALIAS = "alias=";
+    private static final String TYPE_PROPERTY = "type-property=";
+    private static final String TYPE_ID = "type-id=";
 
     /** Parses the facts of a field. The result is not cached. */
     public static SourceFacts of(FieldSchema field) {
@@ -37,13 +55,21 @@ public record SourceFacts(
             return NONE;
         }
         List<String> words = Marker.words(field.about().substring(start));
-        List<String> component = values(words, COMPONENT);
         return new SourceFacts(
                 words.contains(RETIRED),
-                component.isEmpty() ? "" : component.get(0),
+                value(words, COMPONENT),
                 values(words, WRAPPER),
                 values(words, KEY_WRAPPER),
-                words.contains(DROPS_TAGS));
+                words.contains(DROPS_TAGS),
+                words.contains(INTEGER),
+                values(words, ALIAS),
+                value(words, TYPE_PROPERTY),
+                values(words, TYPE_ID));
+    }
+
+    private static String value(List<String> words, String attribute) {
+        List<String> values = values(words, attribute);
+        return values.isEmpty() ? "" : values.get(0);
     }
 
     private static List<String> values(List<String> words, String attribute) {
@@ -62,6 +88,10 @@ public record SourceFacts(
         text.append(component.isEmpty() ? "" : " " + COMPONENT + component);
         wrappers.forEach(name -> text.append(' ').append(WRAPPER).append(name));
         keyWrappers.forEach(name -> text.append(' ').append(KEY_WRAPPER).append(name));
+        text.append(isInteger ? " " + INTEGER : "");
+        aliases.forEach(name -> text.append(' ').append(ALIAS).append(name));
+        text.append(typeProperty.isEmpty() ? "" : " " + TYPE_PROPERTY + typeProperty);
+        typeIds.forEach(id -> text.append(' ').append(TYPE_ID).append(id));
         return text.append(dropsTags ? " " + DROPS_TAGS : "").toString();
     }
 }

@@ -1,9 +1,11 @@
 package dev.wirecord.processor.check;
 
 import dev.wirecord.logical.About;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.processor.conversion.DirectStruct;
+import dev.wirecord.processor.conversion.JdkConversion;
 import dev.wirecord.processor.conversion.Plain;
 import dev.wirecord.processor.conversion.WrapperComponents;
 import dev.wirecord.processor.declaration.FieldDeclaration;
@@ -11,6 +13,8 @@ import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.model.Carrier;
+import dev.wirecord.processor.model.ClassAccess;
+import dev.wirecord.processor.model.ClassAccess.JsonNames;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
@@ -204,8 +208,11 @@ public final class ModelFactory {
             return SourceFacts.OF_RETIRED;
         }
         String name = field.name().value();
-        boolean hasOwnName = !owner.synthetic()
-                && !field.component().equals(Character.toLowerCase(name.charAt(0)) + name.substring(1));
+        String member = Character.toLowerCase(name.charAt(0)) + name.substring(1);
+        boolean hasOwnName = !owner.synthetic() && !field.component().equals(member);
+        JsonNames json = owner.access() instanceof ClassAccess access ? access.json() : JsonNames.NONE;
+        boolean hasTypeIds = !json.typeIds().isEmpty()
+                && field.component().equals(owner.components().get(0).component());
         WrapperComponents wrappers = WrapperComponents.of(field.type().conversion());
         return new SourceFacts(
                 /* isRetired= */ false,
@@ -217,7 +224,14 @@ public final class ModelFactory {
                         && !field.struct().synthetic()
                         // Such elements merge, so tools must not reject them.
                         && !isByName
-                        && dropsTags(field.struct()));
+                        && dropsTags(field.struct()),
+                field.logicalType().kind() == LogicalType.Kind.DECIMAL
+                        && JdkConversion.hasInteger(field.type().conversion()),
+                json.properties().getOrDefault(field.component(), List.of()).stream()
+                        .filter(alias -> !alias.equals(member) && !alias.equals(field.component()))
+                        .toList(),
+                hasTypeIds ? json.typeProperty() : "",
+                hasTypeIds ? json.typeIds() : List.of());
     }
 
     private static boolean dropsTags(StructDeclaration struct) {

@@ -2,187 +2,199 @@ package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.processor.diagnostic.ClassProblem;
-import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.ClassAccess;
+import dev.wirecord.processor.model.ClassAccess.Mode;
+import dev.wirecord.processor.model.ClassAccess.Write;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
-import javax.lang.model.util.ElementFilter;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
 
-/** Finds how generated code reads and sets each field of a class. It matches by name and type, never by position. */
+/**
+ * Finds how generated code reads and sets each field of a class. It matches by name and type, never by position.
+ *
+ * <p>The plain rules use constructors and setters with exactly the fields' names and types. Creators, wildcards and the ways
+ * to restore a final field apply only to a class for which those fail, so that a released class is decoded as before.
+ */
 final class ClassAccessReader {
 
+    /** A constructor or factory method, and the field of each of its parameters. */
+    private record Creator(ExecutableElement method, List<VariableElement> parameters) {}
+
     private final ReadContext context;
+    private final ClassMembers members;
     private final ClassHierarchy hierarchy;
     private final List<VariableElement> fields;
-    private final SourceAnchor use;
-    private boolean isValid = true;
+    private final SortedMap<String, String> getters = new TreeMap<>();
+    private final SortedMap<String, Write> writes = new TreeMap<>();
+    private final JsonNamesReader jsonNames;
 
-    ClassAccessReader(ReadContext context, ClassHierarchy hierarchy, SourceAnchor use) {
+    ClassAccessReader(ReadContext context, ClassMembers members) {
         this.context = context;
-        this.hierarchy = hierarchy;
+        this.members = members;
+        this.hierarchy = members.hierarchy();
         this.fields = hierarchy.storedFields();
-        this.use = use;
+        this.jsonNames = new JsonNamesReader(context.elements(), hierarchy);
     }
 
-    /** Returns the access; empty after reporting each field that has none. */
-    Optional<ClassAccess> read() {
-        SortedMap<String, String> getters = new TreeMap<>();
+    /** Returns the access, which is incomplete if a field without one has been reported. */
+    ClassAccess read() {
+        AccessErrors errors = new AccessErrors(context, members);
         for (VariableElement field : fields) {
-            getter(field).ifPresent(getter -> getters.put(name(field), name(getter)));
-            if (!getters.containsKey(name(field)) && !isAccessible(field)) {
-                report(
-                        field,
-                        ClassProblem.CLASS_FIELD_UNREADABLE,
-                        name(field),
-                        name(hierarchy.type()),
-                        TypeNames.simple(field.asType()),
-                        BeanNames.getters(field).get(0),
-                        alternative());
+            members.getter(field).ifPresent(getter -> getters.put(name(field), name(getter)));
+            plainWrite(field).ifPresent(write -> writes.put(name(field), write));
+            if (!members.isReadable(field)) {
+                errors.unreadable(field);
             }
         }
-        List<String> parameters = constructor();
-        SortedMap<String, String> setters = new TreeMap<>();
-        fields.stream()
-                .filter(field -> !parameters.contains(name(field)))
-                .forEach(field -> setter(field).ifPresent(setter -> setters.put(name(field), name(setter))));
-        return Optional.of(new ClassAccess(
-                        getters,
-                        parameters,
-                        setters,
-                        hierarchy.superclasses().stream().map(ClassName::get).toList(),
-                        hierarchy.type().getModifiers().contains(Modifier.FINAL)))
-                .filter(access -> isValid);
-    }
-
-    private void report(Element element, ClassProblem problem, Object... facts) {
-        isValid = false;
-        context.report(SourceAnchor.at(element), problem, facts);
-    }
-
-    private Optional<ExecutableElement> getter(VariableElement field) {
-        return accessor(field, BeanNames::getters).stream()
-                .map(name -> hierarchy.method(name))
-                .flatMap(Optional::stream)
-                .filter(method ->
-                        TypeName.get(method.getReturnType()).equals(ClassHierarchy.typeOf(field)) && isCallable(method))
-                .findFirst();
-    }
-
-    private Optional<ExecutableElement> setter(VariableElement field) {
-        return accessor(field, BeanNames::setters).stream()
-                .map(name -> hierarchy.method(name, ClassHierarchy.typeOf(field)))
-                .flatMap(Optional::stream)
-                // For a final field, such a method can only return a changed copy.
-                .filter(method -> isCallable(method) && !field.getModifiers().contains(Modifier.FINAL))
-                .findFirst();
-    }
-
-    /** Returns the possible names of an accessor. If {@code active} and {@code isActive} both exist, neither gets the other's. */
-    private List<String> accessor(VariableElement field, Function<VariableElement, List<String>> names) {
-        return names.apply(field).stream()
-                .filter(name -> hierarchy.fields().stream()
-                        .filter(other -> name(other).length() < name(field).length())
-                        .noneMatch(other -> names.apply(other).contains(name)))
-                .toList();
-    }
-
-    private boolean isSettable(VariableElement field) {
-        return setter(field).isPresent()
-                || (isAccessible(field) && !field.getModifiers().contains(Modifier.FINAL));
-    }
-
-    /** Returns the parameters of the constructor that leaves no field unset: the one without any, or else the longest. */
-    private List<String> constructor() {
-        List<VariableElement> unsettable =
-                fields.stream().filter(field -> !isSettable(field)).toList();
-        Function<List<String>, List<VariableElement>> missing = parameters -> unsettable.stream()
-                .filter(field -> !parameters.contains(name(field)))
-                .toList();
-        Optional<List<String>> best = ElementFilter.constructorsIn(
-                        hierarchy.type().getEnclosedElements())
-                .stream()
-                .filter(this::isCallable)
-                .map(this::fieldsOf)
-                .flatMap(Optional::stream)
-                .min(Comparator.<List<String>>comparingInt(
-                                parameters -> missing.apply(parameters).size())
-                        .thenComparing(parameters -> !parameters.isEmpty())
-                        .thenComparing(parameters -> -parameters.size())
-                        .thenComparing(Object::toString));
-        if (best.isEmpty()) {
-            report(
-                    hierarchy.type(),
-                    ClassProblem.CLASS_CONSTRUCTOR,
-                    name(hierarchy.type()),
-                    unnamedParameters() + alternative());
-            return List.of();
+        Optional<Creator> creator =
+                creator(/* isPlain= */ true).filter(plain -> missing(plain).isEmpty());
+        if (creator.isEmpty()) {
+            fields.forEach(field -> otherWrite(field).ifPresent(write -> writes.putIfAbsent(name(field), write)));
+            creator = creator(/* isPlain= */ false);
         }
-        missing.apply(best.orElseThrow()).forEach(this::reportUnsettable);
-        return best.orElseThrow();
+        creator.ifPresentOrElse(found -> missing(found).forEach(errors::unsettable), errors::noConstructor);
+        creator.filter(found -> missing(found).isEmpty())
+                .ifPresent(found -> new JsonNotes(context, hierarchy).checkCreator(found.method));
+        List<String> parameters = creator.map(ClassAccessReader::names).orElse(List.of());
+        writes.entrySet()
+                .removeIf(write -> parameters.contains(write.getKey())
+                        && write.getValue().mode().isFinal());
+        return new ClassAccess(
+                getters,
+                creator.map(Creator::method)
+                        .filter(method -> method.getKind() == ElementKind.METHOD)
+                        .map(ClassAccessReader::name)
+                        .orElse(null),
+                parameters,
+                writes,
+                hierarchy.superclasses().stream().map(ClassName::get).toList(),
+                isFinal(hierarchy.type()),
+                jsonNames.read(getters));
     }
 
-    private void reportUnsettable(VariableElement field) {
-        String setter = "the setter `public void " + BeanNames.setters(field).get(0) + "("
-                + TypeNames.simple(field.asType()) + ")`";
-        report(
-                field,
-                ClassProblem.CLASS_FIELD_UNSETTABLE,
-                name(field),
-                name(hierarchy.type()),
-                (field.getModifiers().contains(Modifier.FINAL) ? "Remove `final` and add " : "Add ") + setter,
-                unnamedParameters() + alternative());
+    private Optional<Write> plainWrite(VariableElement field) {
+        if (isFinal(field)) {
+            return Optional.empty();
+        }
+        return members.setter(field, parameter -> members.hasType(field, parameter))
+                .map(setter -> new Write(Mode.SETTER, name(setter)))
+                .or(() -> Optional.of(new Write(Mode.ASSIGNMENT, name(field)))
+                        .filter(any -> members.isAccessible(field)));
     }
 
-    /** Returns the field of each parameter, or empty unless each has one of its name and type. */
-    private Optional<List<String>> fieldsOf(ExecutableElement constructor) {
-        List<? extends VariableElement> parameters = constructor.getParameters();
-        boolean matches = parameters.stream()
-                .allMatch(parameter -> fields.stream()
-                        .anyMatch(field -> name(field).equals(name(parameter))
-                                && ClassHierarchy.typeOf(field).equals(ClassHierarchy.typeOf(parameter))));
-        return matches
-                ? Optional.of(parameters.stream().map(ClassAccessReader::name).toList())
+    private Optional<Write> otherWrite(VariableElement field) {
+        Optional<ExecutableElement> setter = members.setter(field, parameter -> members.fits(field, parameter));
+        if (!isFinal(field)) {
+            return setter.map(method -> new Write(Mode.SETTER, name(method)));
+        }
+        TypeMirror type = members.typeOf(field);
+        TypeElement element = type instanceof DeclaredType declared ? (TypeElement) declared.asElement() : null;
+        boolean isCollection = TypeNames.qualified(type).matches("java\\.util\\.(Collection|List|Set|Map)");
+        // Without equals, decoding could not verify that the setter has restored the value.
+        boolean isMutable = isCollection
+                || (element != null
+                        && ClassHierarchy.isConcrete(element)
+                        && ClassHierarchy.of(element)
+                                .method("equals", TypeName.get(Object.class))
+                                .isPresent());
+        // A setter with a result may return a changed copy.
+        if (isMutable
+                && setter.isPresent()
+                && setter.orElseThrow().getReturnType().getKind() == TypeKind.VOID) {
+            return Optional.of(new Write(Mode.FINAL_SETTER, name(setter.orElseThrow())));
+        }
+        if (field.getConstantValue() != null) {
+            return Optional.of(new Write(Mode.CONSTANT, name(field)));
+        }
+        boolean isEnum = element != null && element.getKind() == ElementKind.ENUM;
+        return (isCollection || isEnum) && !mayComeFromParameter(field)
+                ? Optional.of(new Write(isEnum ? Mode.CONSTANT : Mode.FILL, name(field)))
                 : Optional.empty();
     }
 
-    private String unnamedParameters() {
-        boolean lacksNames = ElementFilter.constructorsIn(hierarchy.type().getEnclosedElements()).stream()
-                .anyMatch(each -> !each.getParameters().isEmpty()
-                        && name(each.getParameters().get(0)).equals("arg0"));
-        return lacksNames ? ". Its class file has no parameter names, so compile it with `-parameters`" : "";
+    /** Returns whether a constructor takes a value of a field's class that does not belong to another field. */
+    private boolean mayComeFromParameter(VariableElement field) {
+        String type = TypeNames.qualified(members.typeOf(field));
+        return ClassHierarchy.creators(hierarchy.type()).stream()
+                .flatMap(creator -> creator.getParameters().stream())
+                .filter(parameter -> TypeNames.qualified(parameter.asType()).equals(type))
+                .anyMatch(parameter -> fieldOf(parameter, /* isPlain= */ false)
+                        .filter(other -> !other.equals(field))
+                        .isEmpty());
     }
 
-    private String alternative() {
-        if (hierarchy.usesLombok()) {
-            return ". If Lombok should generate it, list Lombok with the annotation processors of the build";
+    private List<VariableElement> missing(Creator creator) {
+        return fields.stream()
+                .filter(field -> !writes.containsKey(name(field)) && !creator.parameters.contains(field))
+                .toList();
+    }
+
+    /** Returns the creator that leaves the fewest fields unset: Jackson's, or the one without parameters, or the longest. */
+    private Optional<Creator> creator(boolean isPlain) {
+        return ClassHierarchy.creators(hierarchy.type()).stream()
+                .filter(method -> members.isCallable(method) && (!isPlain || method.getKind() != ElementKind.METHOD))
+                .flatMap(method -> match(method, isPlain).stream())
+                .min(Comparator.<Creator>comparingInt(
+                                creator -> missing(creator).size())
+                        .thenComparing(creator -> !isPlain && !JsonAnnotations.isCreator(creator.method))
+                        .thenComparing(creator -> -creator.parameters.stream()
+                                .filter(field -> !isPlain && isFinal(field))
+                                .count())
+                        .thenComparing(creator -> !creator.parameters.isEmpty())
+                        .thenComparing(creator -> -creator.parameters.size())
+                        .thenComparing(creator -> names(creator).toString()));
+    }
+
+    private Optional<Creator> match(ExecutableElement method, boolean isPlain) {
+        List<? extends VariableElement> declared = method.getParameters();
+        // Jackson passes the whole JSON value to such a factory, which may parse it.
+        if (method.getKind() == ElementKind.METHOD
+                && declared.size() == 1
+                && !JsonAnnotations.has(declared.get(0), "JsonProperty")) {
+            return Optional.empty();
         }
-        return hierarchy.type().equals(context.root())
-                ? ""
-                : ". If you cannot edit the class, use "
-                        + TypeHints.forType(hierarchy.type().asType());
+        List<VariableElement> parameters = new ArrayList<>();
+        declared.forEach(parameter -> fieldOf(parameter, isPlain).ifPresent(parameters::add));
+        return Optional.of(new Creator(method, parameters))
+                .filter(creator -> parameters.stream().distinct().count() == declared.size());
     }
 
-    private boolean isCallable(ExecutableElement method) {
-        return isAccessible(method) && !ClassHierarchy.throwsChecked(method);
+    private Optional<VariableElement> fieldOf(VariableElement parameter, boolean isPlain) {
+        Optional<VariableElement> annotated = JsonAnnotations.value(parameter, "JsonProperty")
+                .filter(property -> !isPlain)
+                .flatMap(property -> field(each ->
+                        jsonNames.properties(each, getters.get(name(each))).contains(property)));
+        return annotated
+                .or(() -> field(each -> name(each).equals(name(parameter))))
+                .filter(field ->
+                        isPlain ? members.hasType(field, parameter.asType()) : members.fits(field, parameter.asType()));
     }
 
-    /** Returns whether the codec can use a member through the class, and so can the builder of a record with the class. */
-    private boolean isAccessible(Element member) {
-        Set<Modifier> modifiers = member.getModifiers();
-        return modifiers.contains(Modifier.PUBLIC)
-                || (!modifiers.contains(Modifier.PRIVATE)
-                        && context.isLocal(member, use)
-                        && context.isLocal(hierarchy.type(), use));
+    /** Returns the only field that passes a test. */
+    private Optional<VariableElement> field(Predicate<VariableElement> test) {
+        List<VariableElement> matches = fields.stream().filter(test).toList();
+        return matches.size() == 1 ? Optional.of(matches.get(0)) : Optional.empty();
+    }
+
+    private static List<String> names(Creator creator) {
+        return creator.parameters.stream().map(ClassAccessReader::name).toList();
+    }
+
+    private static boolean isFinal(Element element) {
+        return element.getModifiers().contains(Modifier.FINAL);
     }
 
     private static String name(Element element) {

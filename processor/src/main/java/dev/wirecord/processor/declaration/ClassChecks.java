@@ -1,9 +1,7 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.processor.conversion.AdapterConversion;
-import dev.wirecord.processor.conversion.SealedConversion;
 import dev.wirecord.processor.diagnostic.ClassProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.util.Comparator;
@@ -12,13 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.lang.model.element.AnnotationMirror;
-import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
-import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.util.ElementFilter;
@@ -48,7 +42,7 @@ final class ClassChecks {
                     "extends " + jdk.orElseThrow() + ", whose state would be lost",
                     "Hold that state in a field instead" + adapter);
         }
-        if (type.getNestingKind() == NestingKind.MEMBER && !type.getModifiers().contains(Modifier.STATIC)) {
+        if (ClassHierarchy.isInner(type)) {
             return reject(use, "is an inner class", "Declare it `static`");
         }
         boolean hasTransientState =
@@ -114,9 +108,7 @@ final class ClassChecks {
                 .toList();
         getters.forEach(this::checkLostProperty);
         for (VariableElement field : hierarchy.storedFields()) {
-            boolean holdsUnknownTags = ClassHierarchy.typeOf(field).equals(SealedConversion.TAGGED_FIELDS);
-            if (!holdsUnknownTags
-                    && !context.annotation(field, KafkaField.class).isPresent()) {
+            if (JsonNotes.mayBeSecret(context, field)) {
                 exclusion(name(field), members(field))
                         .ifPresent(annotation -> context.report(
                                 SourceAnchor.at(field),
@@ -126,6 +118,11 @@ final class ClassChecks {
                                 annotation));
             }
         }
+    }
+
+    /** Returns whether a field has one of the annotations that make storing it an error. */
+    boolean isExcluded(VariableElement field) {
+        return exclusion(name(field), members(field)).isPresent();
     }
 
     private void checkLostProperty(ExecutableElement getter) {
@@ -158,31 +155,9 @@ final class ClassChecks {
     private Optional<String> exclusion(String property, List<Element> members) {
         return Stream.concat(members.stream(), hierarchy.classes().stream())
                 .flatMap(element -> element.getAnnotationMirrors().stream())
-                .filter(mirror -> excludes(mirror, property))
+                .filter(mirror -> JsonNotes.omitsMember(mirror) || JsonNotes.ignores(mirror, property))
                 .map(mirror -> "@" + name(mirror.getAnnotationType().asElement()))
                 .findFirst();
-    }
-
-    private static boolean excludes(AnnotationMirror mirror, String property) {
-        return switch (name(mirror.getAnnotationType().asElement())) {
-            case "JsonIgnore", "JsonbTransient" -> !values(mirror, "value").contains("false");
-            case "JsonProperty" -> values(mirror, "access").contains("WRITE_ONLY");
-            case "JsonIgnoreProperties" ->
-                values(mirror, "value").contains(property)
-                        && !values(mirror, "allowGetters").contains("true");
-            default -> false;
-        };
-    }
-
-    private static List<String> values(AnnotationMirror mirror, String attribute) {
-        return mirror.getElementValues().entrySet().stream()
-                .filter(entry -> name(entry.getKey()).equals(attribute))
-                .map(entry -> entry.getValue().getValue())
-                .flatMap(value -> value instanceof List<?> list
-                        ? list.stream().map(each -> ((AnnotationValue) each).getValue())
-                        : Stream.of(value))
-                .map(value -> value instanceof Element constant ? name(constant) : value.toString())
-                .toList();
     }
 
     /** Reports the classes without {@code equals} on which the equality of a set's elements depends. */
@@ -193,7 +168,7 @@ final class ClassChecks {
             return;
         }
         TypeElement type = struct.element();
-        if (type == null || type.getKind() != ElementKind.CLASS) {
+        if (type == null || !ClassHierarchy.isConcrete(type)) {
             struct.components().forEach(field -> checkSetElement(context, field.type(), use));
         } else if (ClassHierarchy.of(type)
                 .method("equals", TypeName.get(Object.class))

@@ -11,6 +11,7 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.NestingKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
@@ -44,8 +45,32 @@ record ClassHierarchy(List<TypeElement> classes) {
                 && !isInJdk(type);
     }
 
+    static boolean isInner(TypeElement type) {
+        return type.getNestingKind() == NestingKind.MEMBER
+                && !type.getModifiers().contains(Modifier.STATIC);
+    }
+
     static boolean isInJdk(TypeElement type) {
         return type.getQualifiedName().toString().matches("(java|javax|jdk|sun)\\..*");
+    }
+
+    /** Returns a type, and then its superclasses and interfaces. */
+    static Stream<TypeElement> withSupertypes(TypeElement type) {
+        return Stream.concat(
+                Stream.of(type),
+                Stream.concat(Stream.of(type.getSuperclass()), type.getInterfaces().stream())
+                        .filter(DeclaredType.class::isInstance)
+                        .flatMap(each -> withSupertypes((TypeElement) ((DeclaredType) each).asElement())));
+    }
+
+    /** Returns the constructors of a class, and its static methods with {@code @JsonCreator}. */
+    static List<ExecutableElement> creators(TypeElement type) {
+        Stream<ExecutableElement> factories = ElementFilter.methodsIn(type.getEnclosedElements()).stream()
+                .filter(method -> method.getModifiers().contains(Modifier.STATIC)
+                        && JsonAnnotations.isCreator(method)
+                        && TypeName.get(method.getReturnType()).equals(typeOf(type)));
+        return Stream.concat(ElementFilter.constructorsIn(type.getEnclosedElements()).stream(), factories)
+                .toList();
     }
 
     TypeElement type() {

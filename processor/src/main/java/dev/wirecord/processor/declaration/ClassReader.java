@@ -4,6 +4,7 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import dev.wirecord.processor.model.Carrier;
+import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.RecordAccess;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
 
 /**
  * Reads a class as the record that has its fields as components, in the order of their schema names. The order of
@@ -57,26 +59,26 @@ final class ClassReader {
             return INVALID;
         }
         checks.checkProperties();
-        // The fields of a class without access are not read, because a library's internals would only add errors.
-        return new ClassAccessReader(context, hierarchy, use)
-                .read()
-                .map(access -> {
-                    List<FieldDeclaration> fields = hierarchy.storedFields().stream()
-                            .map(field -> field(field, type))
-                            .sorted(BY_NAME)
-                            .toList();
-                    return new StructMembers(fields, retired(hierarchy, fields), access);
-                })
-                .orElse(INVALID);
+        new JsonNotes(context, hierarchy).check();
+        ClassMembers members = new ClassMembers(context, hierarchy, use);
+        ClassAccess access = new ClassAccessReader(context, members).read();
+        List<FieldDeclaration> fields = hierarchy.storedFields().stream()
+                // The types of a library's internals would only add errors.
+                .filter(field -> members.isReadable(field) || context.isLocal(type, use))
+                .map(field -> field(field, members.typeOf(field), type))
+                .sorted(BY_NAME)
+                .toList();
+        return new StructMembers(fields, retired(hierarchy, fields), access);
     }
 
-    private FieldDeclaration field(VariableElement field, TypeElement type) {
+    private FieldDeclaration field(VariableElement field, TypeMirror javaType, TypeElement type) {
+        JsonNotes.checkReferrer(context, field, type, javaType);
         TypeElement owner = (TypeElement) Objects.requireNonNull(field.getEnclosingElement());
         String about = ParamDocs.parse(
                         context.elements().getDocComment(field),
                         reference -> PlainJavadoc.constant(context.elements(), owner, reference))
                 .description();
-        return components.read(field, type, field.getSimpleName().toString(), about);
+        return components.read(field, javaType, type, field.getSimpleName().toString(), about);
     }
 
     /** Returns the retired fields of the hierarchy, each after the untagged field that precedes it by name. */

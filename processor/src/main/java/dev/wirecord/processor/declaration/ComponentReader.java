@@ -14,6 +14,7 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.TypeMirror;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a record component as the plain Kafka field that its Java type is a view of. */
@@ -39,18 +40,22 @@ final class ComponentReader {
 
     /** Reads a component that diagnostics call {@code label}. */
     FieldDeclaration read(RecordComponentElement component, String label, String about) {
-        return read(component, (TypeElement) Objects.requireNonNull(component.getEnclosingElement()), label, about);
+        return read(
+                component,
+                component.asType(),
+                (TypeElement) Objects.requireNonNull(component.getEnclosingElement()),
+                label,
+                about);
     }
 
-    /** Reads a component, or a field that the class {@code owner} declares or inherits. */
-    FieldDeclaration read(Element component, TypeElement owner, String label, String about) {
+    /** Reads a component, or a field that the class {@code owner} declares or inherits, with the type that it has there. */
+    FieldDeclaration read(Element component, TypeMirror javaType, TypeElement owner, String label, String about) {
         Element field = RecordElements.fieldBehind(component);
         AnnotationReader written = context.annotation(field, KafkaField.class);
         AnnotationReader annotation = context.isByName() ? withoutEncodings(written, label) : written;
         Located<String> name = name(annotation, field, owner);
         TypeUse use = new TypeUse(field, name.value(), annotation);
-        JavaType type =
-                types.withAdapter(annotation, component.asType(), reader -> reader.read(component.asType(), use));
+        JavaType type = types.withAdapter(annotation, javaType, reader -> reader.read(javaType, use));
         Located<Integer> tag = annotation.number("tag", -1);
         if (!context.isByName() || type.carrier() == Carrier.TAGGED_FIELDS) {
             return lower(new Source(component, label, about, name, tag, use), annotation, type, null);

@@ -18,11 +18,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
+import javax.lang.model.util.Types;
 
 /** Reads one message and every record in it. A record that occurs in several places is read once. */
 public final class DeclarationReader {
@@ -42,10 +45,10 @@ public final class DeclarationReader {
     private final StructNames names;
 
     /** Creates a reader for one message or struct. It reports cycles, and Java types that cannot be mapped to fields. */
-    public DeclarationReader(Elements elements, Diagnostics diagnostics, TypeElement root) {
+    public DeclarationReader(Elements elements, Types typeUtils, Diagnostics diagnostics, TypeElement root) {
         this.root = root;
         this.names = new StructNames(root);
-        this.context = new ReadContext(elements, diagnostics, root);
+        this.context = new ReadContext(elements, typeUtils, diagnostics, root);
         this.message = context.message(root);
         this.versions = message.text("versions", context.isEvent() ? "1" : "");
         this.flexible = message.text("flexible", context.isEvent() ? "0+" : "none");
@@ -166,7 +169,7 @@ public final class DeclarationReader {
         ParamDocs docs = ParamDocs.parse(
                 context.elements().getDocComment(element),
                 reference -> PlainJavadoc.constant(context.elements(), element, reference));
-        StructMembers members = element.getKind() == ElementKind.CLASS
+        StructMembers members = element.getKind() == ElementKind.CLASS && !MessageAnnotations.isSealedEvent(element)
                 ? new ClassReader(context, components).read(element, use)
                 : recordMembers(element, docs);
         return new StructDeclaration(
@@ -188,12 +191,22 @@ public final class DeclarationReader {
                 MessageAnnotations.isSealedEvent(element)
                         ? List.of(eventValue(element))
                         : element.getRecordComponents().stream()
-                                .map(component -> components.read(component, docs))
+                                .map(component -> component(component, element, docs))
                                 .toList(),
-                new RetiredReader(context, components).read(element),
+                // The retired fields of a sealed class belong to each of its subclasses.
+                element.getKind() == ElementKind.CLASS
+                        ? List.of()
+                        : new RetiredReader(context, components).read(element),
                 new RecordAccess(
                         RecordElements.isOverloaded(element),
                         RecordElements.hasOwnConstructor(context.elements(), element) && !context.isImported(element)));
+    }
+
+    private FieldDeclaration component(RecordComponentElement component, TypeElement record, ParamDocs docs) {
+        if (context.isEvent() && RecordElements.fieldBehind(component) instanceof VariableElement field) {
+            JsonNotes.checkReferrer(context, field, record, component.asType());
+        }
+        return components.read(component, docs);
     }
 
     /** Declares the only field of a sealed event: a required component of the interface's type. */
@@ -203,11 +216,15 @@ public final class DeclarationReader {
         if (type.conversion() instanceof SealedConversion sealed && sealed.fallback() == null) {
             boolean isTaken = sealed.cases().stream()
                     .anyMatch(each -> each.type().simpleName().equals("Other"));
+            String fallback =
+                    SealedReader.fallbackDeclaration(event, isTaken ? "Unknown" + event.getSimpleName() : "Other");
             context.report(
                     use.anchor(),
                     TypeProblem.EVENT_WITHOUT_FALLBACK,
                     event.getSimpleName(),
-                    isTaken ? "Unknown" + event.getSimpleName() : "Other");
+                    event.getKind() == ElementKind.CLASS
+                            ? "static " + fallback
+                            : fallback + " implements " + event.getSimpleName() + " {}");
         }
         return synthetic.field("value", type, use, "");
     }

@@ -40,9 +40,9 @@ public final class MessageAnnotations {
         return AnnotationReader.of(type, KafkaEvent.class).flag("byName").value();
     }
 
-    /** Returns whether the type is a sealed interface with {@code @KafkaEvent}. */
+    /** Returns whether the type is a sealed interface or abstract class with {@code @KafkaEvent}. */
     public static boolean isSealedEvent(TypeElement type) {
-        return SealedReader.isSealedInterface(type) && isEvent(type);
+        return SealedReader.isSealed(type) && isEvent(type);
     }
 
     /** Returns the annotation of a message; {@code KafkaMessage} for any other type. */

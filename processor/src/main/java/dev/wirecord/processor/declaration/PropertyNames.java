@@ -9,7 +9,6 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
-import javax.lang.model.type.DeclaredType;
 import javax.lang.model.util.ElementFilter;
 
 /** Finds the schema name of a field in an event by name. It follows the field's name in JSON. */
@@ -23,20 +22,10 @@ final class PropertyNames {
      * @param owner the record or class that declares or inherits the field
      */
     static String of(ReadContext context, VariableElement field, TypeElement owner) {
-        List<String> annotated = members(field, owner)
-                .flatMap(member -> member.getAnnotationMirrors().stream())
-                .filter(mirror ->
-                        mirror.getAnnotationType().asElement().getSimpleName().contentEquals("JsonProperty"))
-                .flatMap(mirror -> mirror.getElementValues().entrySet().stream())
-                .filter(entry -> entry.getKey().getSimpleName().contentEquals("value"))
-                .map(entry -> {
-                    context.noteUnresolved(entry.getValue());
-                    return entry.getValue().getValue().toString();
-                })
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .sorted()
-                .toList();
+        members(field, owner)
+                .flatMap(member -> JsonAnnotations.find(member, "JsonProperty").stream())
+                .forEach(mirror -> mirror.getElementValues().values().forEach(context::noteUnresolved));
+        List<String> annotated = annotated(field, owner);
         if (annotated.size() > 1) {
             context.report(
                     SourceAnchor.at(field),
@@ -54,12 +43,21 @@ final class PropertyNames {
         return TypeNames.fieldName(isBoolean && name.matches("is\\p{Lu}.*") ? name.substring("is".length()) : name);
     }
 
-    /** Returns the field, its accessors and its constructor parameters. */
-    private static Stream<Element> members(VariableElement field, TypeElement owner) {
-        Stream<VariableElement> parameters = ElementFilter.constructorsIn(owner.getEnclosedElements()).stream()
+    /** Returns the names that {@code @JsonProperty} gives a field. */
+    static List<String> annotated(VariableElement field, TypeElement owner) {
+        return members(field, owner)
+                .flatMap(member -> JsonAnnotations.value(member, "JsonProperty").stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the field, its accessors, and the parameters of constructors and creators that have its name. */
+    static Stream<Element> members(VariableElement field, TypeElement owner) {
+        Stream<VariableElement> parameters = ClassHierarchy.creators(owner).stream()
                 .<VariableElement>flatMap(constructor -> constructor.getParameters().stream())
                 .filter(parameter -> parameter.getSimpleName().contentEquals(field.getSimpleName()));
-        Stream<ExecutableElement> accessors = withSupertypes(owner)
+        Stream<ExecutableElement> accessors = ClassHierarchy.withSupertypes(owner)
                 .flatMap(type -> ElementFilter.methodsIn(type.getEnclosedElements()).stream())
                 .filter(method -> isAccessor(method, field, owner));
         return Stream.concat(Stream.of(field), Stream.concat(parameters, accessors));
@@ -81,13 +79,5 @@ final class PropertyNames {
             case 1 -> BeanNames.setters(field).contains(name);
             default -> false;
         };
-    }
-
-    private static Stream<TypeElement> withSupertypes(TypeElement type) {
-        return Stream.concat(
-                Stream.of(type),
-                Stream.concat(Stream.of(type.getSuperclass()), type.getInterfaces().stream())
-                        .filter(DeclaredType.class::isInstance)
-                        .flatMap(each -> withSupertypes((TypeElement) ((DeclaredType) each).asElement())));
     }
 }

@@ -23,11 +23,13 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
+import javax.lang.model.util.Types;
 
 /** The state that the readers of one message share. */
 final class ReadContext {
 
     private final Elements elements;
+    private final Types types;
     private final Diagnostics diagnostics;
     private final TypeElement root;
     private final Set<TypeElement> open = new HashSet<>();
@@ -36,7 +38,8 @@ final class ReadContext {
     private final boolean isByName;
     private boolean unresolved;
 
-    ReadContext(Elements elements, Diagnostics diagnostics, TypeElement root) {
+    ReadContext(Elements elements, Types types, Diagnostics diagnostics, TypeElement root) {
+        this.types = types;
         this.elements = elements;
         this.diagnostics = diagnostics;
         this.root = root;
@@ -66,6 +69,10 @@ final class ReadContext {
 
     Elements elements() {
         return elements;
+    }
+
+    Types types() {
+        return types;
     }
 
     AnnotationReader annotation(Element element, Class<?> annotation) {

@@ -1,7 +1,6 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.TypeName;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.logical.Tags;
@@ -20,12 +19,15 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.util.ElementFilter;
 
-/** Reads a sealed interface of records, and declares the struct that has a tagged field for each. */
+/** Reads a sealed interface or abstract class, and declares the struct that has a tagged field for each case. */
 final class SealedReader {
 
     // Keeps the switch over the cases below the 8,000 bytes above which HotSpot does not compile a method.
@@ -39,8 +41,21 @@ final class SealedReader {
         this.type = type;
     }
 
-    static boolean isSealedInterface(TypeElement type) {
-        return type.getKind() == ElementKind.INTERFACE && type.getModifiers().contains(Modifier.SEALED);
+    /** Returns whether a type is a sealed interface or a sealed abstract class. */
+    static boolean isSealed(TypeElement type) {
+        return type.getModifiers().contains(Modifier.SEALED)
+                && (type.getKind() == ElementKind.INTERFACE
+                        || (type.getKind() == ElementKind.CLASS
+                                && type.getModifiers().contains(Modifier.ABSTRACT)
+                                && !ClassHierarchy.isInJdk(type)));
+    }
+
+    /** Returns whether a type without an adapter is encoded as its cases. */
+    static boolean isUnion(ReadContext context, Adapters adapters, DeclaredType type) {
+        TypeElement element = (TypeElement) type.asElement();
+        return isSealed(element)
+                && (element.getKind() == ElementKind.INTERFACE
+                        || (context.isEvent() && adapters.listedHint(type).isEmpty()));
     }
 
     JavaType read(TypeUse use, SyntheticStructs synthetic, BiFunction<TypeElement, SourceAnchor, JavaType> records) {
@@ -71,13 +86,12 @@ final class SealedReader {
                 name,
                 cases,
                 List.copyOf(table.members().keySet()),
-                table.fallback().map(SealedReader::fallback).orElse(null)));
+                table.fallback().map(this::fallback).orElse(null)));
     }
 
-    private static SealedConversion.Case fallback(TypeElement record) {
+    private SealedConversion.Case fallback(TypeElement fallback) {
         return new SealedConversion.Case(
-                ClassName.get(record),
-                record.getRecordComponents().get(0).getSimpleName().toString());
+                ClassName.get(fallback), unknownCaseAccessor(fallback).orElseThrow());
     }
 
     private static String component(String name, Set<String> taken) {
@@ -108,11 +122,12 @@ final class SealedReader {
             checkGaps(table, isByName);
         }
         table.fallback()
-                .filter(record -> !keepsTaggedFields(record))
+                .filter(record -> unknownCaseAccessor(record).isEmpty())
                 .ifPresent(record -> table.reject(
                         context.annotation(record, KafkaUnknown.class).anchor(),
                         TypeProblem.FALLBACK_SHAPE,
-                        record.getSimpleName()));
+                        record.getSimpleName(),
+                        fallbackDeclaration(type, record.getSimpleName().toString())));
         return Optional.of(table).filter(CodeTable::isValid);
     }
 
@@ -155,7 +170,11 @@ final class SealedReader {
                 && permitted.stream()
                         .noneMatch(each ->
                                 context.annotation(each, KafkaCode.class).isPresent())) {
-            return reject(use, "it has no codes", "Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its records");
+            return reject(
+                    use,
+                    "it has no codes",
+                    "Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its "
+                            + (type.getKind() == ElementKind.CLASS ? "subclasses" : "records"));
         }
         return permitted.size() <= MAX_CASES
                 || reject(
@@ -165,7 +184,13 @@ final class SealedReader {
     }
 
     private boolean reject(SourceAnchor use, String reason, String advice) {
-        context.report(use, TypeProblem.SEALED_SHAPE, type.getSimpleName(), reason, advice);
+        context.report(
+                use,
+                TypeProblem.SEALED_SHAPE,
+                type.getKind() == ElementKind.CLASS ? "class" : "interface",
+                type.getSimpleName(),
+                reason,
+                advice);
         return false;
     }
 
@@ -182,11 +207,43 @@ final class SealedReader {
         });
     }
 
-    private static boolean keepsTaggedFields(TypeElement record) {
-        return record.getTypeParameters().isEmpty()
-                && RecordElements.components(record).stream()
-                        .map(component -> TypeName.get(component.asType()))
-                        .toList()
-                        .equals(List.of(SealedConversion.TAGGED_FIELDS));
+    /** Returns the source text of a fallback that has no supertype yet. */
+    static String fallbackDeclaration(TypeElement sealed, String name) {
+        return sealed.getKind() == ElementKind.INTERFACE
+                ? "record " + name + "(TaggedFields fields)"
+                : "final class " + name + " extends " + sealed.getSimpleName()
+                        + " { private final TaggedFields fields; public " + name
+                        + "(TaggedFields fields) { this.fields = fields; } public TaggedFields fields() { return fields; } }";
+    }
+
+    /** Returns the method with a fallback's {@code TaggedFields}; empty unless those are its only own state. */
+    private Optional<String> unknownCaseAccessor(TypeElement fallback) {
+        boolean isRecord = fallback.getKind() == ElementKind.RECORD;
+        ClassHierarchy hierarchy = ClassHierarchy.of(fallback);
+        List<? extends Element> own = isRecord
+                ? RecordElements.components(fallback)
+                : hierarchy.storedFields().stream()
+                        .filter(field -> fallback.equals(field.getEnclosingElement()))
+                        .toList();
+        if (!isRecord && hierarchy.usesLombok()) {
+            context.noteLombok(hierarchy.classes());
+        }
+        if (!fallback.getTypeParameters().isEmpty() || !isTaggedFields(own)) {
+            return Optional.empty();
+        }
+        if (isRecord) {
+            return Optional.of(own.get(0).getSimpleName().toString());
+        }
+        ClassMembers members = new ClassMembers(context, hierarchy, SourceAnchor.at(context.root()));
+        boolean canBeCreated = !ClassHierarchy.isInner(fallback)
+                && ElementFilter.constructorsIn(fallback.getEnclosedElements()).stream()
+                        .anyMatch(each -> members.isCallable(each) && isTaggedFields(each.getParameters()));
+        return members.getter((VariableElement) own.get(0))
+                .filter(getter -> canBeCreated)
+                .map(getter -> getter.getSimpleName().toString());
+    }
+
+    private static boolean isTaggedFields(List<? extends Element> variables) {
+        return variables.stream().map(ClassHierarchy::typeOf).toList().equals(List.of(SealedConversion.TAGGED_FIELDS));
     }
 }

@@ -48,7 +48,7 @@ public record StructDeclaration(
 
     /** Returns whether this is the body of a sealed event, whose only field holds the event itself. */
     public boolean isSealedEvent() {
-        return element != null && SealedReader.isSealedInterface(element);
+        return element != null && SealedReader.isSealed(element);
     }
 
     /** Returns whether the names of the fields decide their order, so that the user cannot move a field. */

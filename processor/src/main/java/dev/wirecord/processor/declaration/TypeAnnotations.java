@@ -22,6 +22,7 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
+import javax.lang.model.util.Types;
 
 /** Checks the annotations of Java types where they are written, so that a library's errors do not wait for its users. */
 public final class TypeAnnotations {
@@ -31,16 +32,18 @@ public final class TypeAnnotations {
             List.of(KafkaCode.class, KafkaEnum.class, KafkaRetired.class, KafkaUnknown.class, KafkaValue.class);
 
     private final Elements elements;
+    private final Types typeUtils;
     private final Diagnostics misplaced = new Diagnostics();
     private final Set<TypeElement> types = new LinkedHashSet<>();
 
-    private TypeAnnotations(Elements elements) {
+    private TypeAnnotations(Elements elements, Types typeUtils) {
+        this.typeUtils = typeUtils;
         this.elements = elements;
     }
 
     /** Returns the problems of the round's annotated elements. */
-    public static List<Diagnostics> check(Elements elements, RoundEnvironment round) {
-        TypeAnnotations found = new TypeAnnotations(elements);
+    public static List<Diagnostics> check(Elements elements, Types types, RoundEnvironment round) {
+        TypeAnnotations found = new TypeAnnotations(elements, types);
         ALL.forEach(annotation ->
                 round.getElementsAnnotatedWith(annotation).forEach(element -> found.add(element, annotation)));
         return Stream.concat(Stream.of(found.misplaced), found.types.stream().map(found::checkType))
@@ -68,24 +71,30 @@ public final class TypeAnnotations {
             types.add((TypeElement) owner);
         } else {
             boolean isCase = isRecord || element.getKind() == ElementKind.CLASS;
-            addCase(element, annotation, isCase ? ((TypeElement) element).getInterfaces() : List.of());
+            addCase(element, annotation, isCase ? supertypes((TypeElement) element) : List.of());
         }
     }
 
-    private void addCase(Element element, Class<?> annotation, List<? extends TypeMirror> interfaces) {
-        if (interfaces.stream().anyMatch(each -> each.getKind() == TypeKind.ERROR)) {
+    private static List<TypeMirror> supertypes(TypeElement type) {
+        return Stream.concat(Stream.of(type.getSuperclass()), type.getInterfaces().stream())
+                .filter(each -> each.getKind() != TypeKind.NONE)
+                .toList();
+    }
+
+    private void addCase(Element element, Class<?> annotation, List<? extends TypeMirror> supertypes) {
+        if (supertypes.stream().anyMatch(each -> each.getKind() == TypeKind.ERROR)) {
             return;
         }
-        List<TypeElement> sealed = interfaces.stream()
+        List<TypeElement> sealed = supertypes.stream()
                 .map(each -> (TypeElement) ((DeclaredType) each).asElement())
-                .filter(SealedReader::isSealedInterface)
+                .filter(SealedReader::isSealed)
                 .toList();
         require(
                 !sealed.isEmpty(),
                 element,
                 annotation,
-                "an enum constant, or a record or class that implements a sealed interface");
-        // With several interfaces, only a field says which one the codes are for.
+                "an enum constant, or a case of a sealed interface or sealed abstract class");
+        // With several sealed types, only a field says which one the codes are for.
         if (sealed.size() == 1) {
             types.addAll(sealed);
         }
@@ -104,13 +113,13 @@ public final class TypeAnnotations {
 
     private Diagnostics checkType(TypeElement type) {
         Diagnostics diagnostics = new Diagnostics();
-        ReadContext context = new ReadContext(elements, diagnostics, type);
+        ReadContext context = new ReadContext(elements, typeUtils, diagnostics, type);
         switch (type.getKind()) {
             case ENUM -> new EnumReader(context, type).check(SourceAnchor.at(type));
             case RECORD -> new WrapperReader(context, type).check();
             default -> new SealedReader(context, type).check(SourceAnchor.at(type), /* allowsClasses= */ true);
         }
-        // What names a type or constant of a later round is checked with the message that uses it.
-        return context.isUnresolved() ? new Diagnostics() : diagnostics;
+        // What needs a type, a constant or Lombok's members of a later round is checked with the message that uses it.
+        return context.isUnresolved() || !context.lombokClasses().isEmpty() ? new Diagnostics() : diagnostics;
     }
 }

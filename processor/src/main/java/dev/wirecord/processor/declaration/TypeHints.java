@@ -3,6 +3,10 @@ package dev.wirecord.processor.declaration;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.JsonConversion;
 import java.util.stream.Stream;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
@@ -42,6 +46,17 @@ final class TypeHints {
             return ADAPTER
                     + " that converts it to a String, or declare it as Object or Map<String, Object> with AsJson. AsJson takes only the JsonNode of Jackson 2 (com.fasterxml.jackson.databind), because it is built on that version";
         }
+        boolean isAbstract = type instanceof DeclaredType declared
+                && declared.asElement() instanceof TypeElement element
+                && element.getKind() == ElementKind.CLASS
+                && element.getModifiers().contains(Modifier.ABSTRACT)
+                && !element.getModifiers().contains(Modifier.SEALED)
+                && element.getTypeParameters().isEmpty()
+                && !ClassHierarchy.isInJdk(element);
+        return adapter(simple) + (isAbstract ? ". Or, in an event, declare " + simple + " `sealed`" : "");
+    }
+
+    private static String adapter(String simple) {
         return ADAPTER + ": a class X with " + methods(simple) + naming("X");
     }
 

@@ -224,7 +224,7 @@ final class TypeReader {
         if (element.getKind() == ElementKind.ENUM) {
             return new EnumReader(context, element).read(use);
         }
-        if (SealedReader.isSealedInterface(element)) {
+        if (SealedReader.isUnion(context, adapters, type)) {
             NestedMessages.check(context, adapters, element, use.anchor());
             return synthetic.shared(
                     TypeName.get(type),

@@ -5,16 +5,27 @@ import javax.tools.Diagnostic.Kind;
 /** The problems of classes that are events, or parts of events. */
 public enum ClassProblem implements ProblemType {
     CLASS_SHAPE("%s cannot be encoded, because it %s. %s."),
-    CLASS_FIELD_UNREADABLE(
-            "%s of %s cannot be read. Add the getter `public %s %s()` or, if it need not be stored, make it transient%s."),
+    CLASS_FIELD_UNREADABLE("%s of %s cannot be read%s. %s%s."),
     CLASS_FIELD_UNSETTABLE(
-            "%s of %s cannot be set. %s, or a public constructor with a parameter of the same name and type for each field without a setter%s."),
+            "%s of %s cannot be set%s. %s, or add a public constructor with a parameter of the same name and type for each field without a setter%s."),
     CLASS_CONSTRUCTOR(
             "%s has no constructor that the codec can call. Add a public one without parameters, or one whose parameters have the names and types of its fields%s."),
     CLASS_PROPERTY_LOST(
             "%s() and %s(..) of %s have no field of that name, so their value would be lost. Give it the field %s or, if the value is derived from other fields, write `@JsonIgnore` on the getter or rename the setter."),
     CLASS_FIELD_IGNORED(
             "%s of %s is excluded from JSON by %s, but would be stored. Make it transient or, to store it, write `@KafkaField` on it."),
+    CLASS_FIELD_OMITTED(
+            Kind.NOTE,
+            "%s of %s is stored, but Jackson omits it because %s. If it must not be stored, make it transient; otherwise write `@KafkaField` on it."),
+    CLASS_FIELD_OMITTED_HERE(
+            Kind.NOTE,
+            "%s of %s is stored, but Jackson omits it because of @%s on %s. If it must not be stored, use a class without that field here; otherwise write `@KafkaField` on it."),
+    CLASS_PROPERTY_TRANSIENT(
+            Kind.NOTE,
+            "%s of %s is transient, so its value is lost, but Jackson stores it as a property. Remove `transient` or, if it need not be stored, write `@JsonIgnore` on it."),
+    CLASS_CONSTRUCTOR_DIFFERS(
+            Kind.NOTE,
+            "The codec calls %s, but Jackson calls %s, so a decoded value may differ from that of JSON. Check that the former assigns its arguments unchanged, and write `@SuppressWarnings(\"wirecord\")` on the class."),
     CLASS_FIELD_HIDDEN("%s is declared in both %s and %s. Remove or rename one of the two."),
     CLASS_WITHOUT_EQUALS(
             "%s is in the elements of the set %s, but has no equals, so decoded elements could not be found. Declare equals and hashCode in %1$s, or use a List."),

@@ -33,7 +33,12 @@ public final class Diagnostics {
                 || problem == Problem.DEFAULT_UNENCODABLE
                 || problem instanceof ReleaseProblem;
         if (isSaid || !anchor.isMeant()) {
-            found.add(new Found(anchor, problem.kind(), problem.text(anchor.place(), facts), isEssential));
+            // A class from a library may never have been compiled with the processor.
+            boolean isAboutData = problem == ClassProblem.CLASS_FIELD_OMITTED
+                    || problem == ClassProblem.CLASS_FIELD_OMITTED_HERE
+                    || problem == ClassProblem.CLASS_PROPERTY_TRANSIENT;
+            found.add(
+                    new Found(anchor, problem.kind(), problem.text(anchor.place(), facts), isEssential || isAboutData));
         }
     }
 

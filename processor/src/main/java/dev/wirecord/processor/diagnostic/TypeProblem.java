@@ -17,8 +17,8 @@ public enum TypeProblem implements ProblemType {
     FALLBACK_TWICE("%s is already the fallback for unknown codes. %s."),
     FALLBACK_WITH_CODE(
             "%s has a code, so an unknown value would be written back as that code. Move @KafkaUnknown to a new %s without @KafkaCode."),
-    FALLBACK_SHAPE("The fallback %s must keep the unknown case. Declare it as `record %1$s(TaggedFields fields)`."),
-    SEALED_SHAPE("Sealed interface %s cannot be encoded: %s. %s."),
+    FALLBACK_SHAPE("The fallback %s must keep the unknown case. Declare it as `%s`."),
+    SEALED_SHAPE("Sealed %s %s cannot be encoded: %s. %s."),
     SEALED_NOT_FLEXIBLE("%s is encoded with tagged fields, but %s has it in version %s, which is not flexible. %s."),
     VALUE_SHAPE("@KafkaValue record %s %s. %s."),
     OPTIONAL_ATTRIBUTE(
@@ -38,7 +38,7 @@ public enum TypeProblem implements ProblemType {
     EVENT_DEFAULT("%s is nullable in an event, so its default is null. Remove `defaultValue`%s."),
     EVENT_WITHOUT_FALLBACK(
             Kind.NOTE,
-            "%s has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown record %s(TaggedFields fields) implements %1$s {}` to it."),
+            "%s has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown %s` to it."),
     EVENT_WITHOUT_LOCK(
             Kind.NOTE,
             "The events of this compilation have no wire lock, so an edit can make stored values unreadable without a compile error. Pass `-Awirecord.lock=<file>`, and commit the file."),

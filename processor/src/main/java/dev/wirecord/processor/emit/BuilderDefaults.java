@@ -76,7 +76,7 @@ final class BuilderDefaults {
     /** Returns the methods that the emitted values call. */
     List<MethodSpec> methods() {
         List<MethodSpec> methods = new ArrayList<>(structs.makers(this::argument));
-        methods.addAll(Instances.factories(structs.all()));
+        methods.addAll(Instances.factories(structs.all(), (field, value) -> CodeBlock.of("false")));
         methods.addAll(helpers.all());
         return methods;
     }

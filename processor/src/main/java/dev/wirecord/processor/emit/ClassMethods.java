@@ -3,17 +3,9 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
-import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.processor.conversion.CollectionConversion;
-import dev.wirecord.processor.conversion.Conversion;
-import dev.wirecord.processor.conversion.ListConversion;
-import dev.wirecord.processor.conversion.MapConversion;
-import dev.wirecord.processor.conversion.OptionalConversion;
-import dev.wirecord.processor.conversion.Plain;
-import dev.wirecord.processor.conversion.SetConversion;
-import dev.wirecord.processor.conversion.StructSetConversion;
 import dev.wirecord.processor.model.ClassAccess;
+import dev.wirecord.processor.model.ClassAccess.Mode;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Arrays;
@@ -21,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.lang.model.element.Modifier;
@@ -39,12 +32,12 @@ final class ClassMethods {
         this.struct = struct;
         this.access = access;
         this.locals = new LocalNames(struct);
-        List<String> taken = struct.components().stream().map(locals::of).toList();
-        String name = "instance";
-        while (taken.contains(name)) {
-            name += "_";
-        }
-        this.instance = name;
+        this.instance = variable("instance");
+    }
+
+    private String variable(String preferred) {
+        boolean isTaken = struct.components().stream().map(locals::of).anyMatch(preferred::equals);
+        return isTaken ? variable(preferred + "_") : preferred;
     }
 
     static String factoryName(StructModel struct) {
@@ -68,42 +61,64 @@ final class ClassMethods {
                 .toList();
     }
 
-    /** Returns the factory. It sets every field, also to null, so that an initializer never changes a decoded value. The exception is a missing primitive of an event by name. */
-    MethodSpec factory() {
-        MethodSpec.Builder method = MethodSpec.methodBuilder(factoryName(struct))
+    /**
+     * Returns the factory, and the method that it falls back to. It sets every field, also to null, so that an initializer
+     * never changes a decoded value. The exceptions are final fields, and a missing primitive of an event by name.
+     *
+     * @param isSet emits the condition that a value is not its field's default
+     */
+    List<MethodSpec> factories(BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
+        FieldWrites writes = new FieldWrites(this, access, isSet);
+        MethodSpec.Builder factory = creating(factoryName(struct)).addCode(orderChecks());
+        if (!writes.callsSetters()) {
+            return List.of(returning(factory.addCode(writes.plain()).addCode(writes.verification())));
+        }
+        MethodSpec fallback =
+                returning(creating("restore" + struct.schema().name()).addCode(writes.restoring(variable("restorer"))));
+        String isIntact = variable("isIntact");
+        factory.addStatement("boolean $N", isIntact)
+                .beginControlFlow("try")
+                .addCode(writes.checked(isIntact))
+                .nextControlFlow("catch ($T $N)", RuntimeException.class, variable("e"))
+                .addComment("$N throws it again, unless it is about a null that needs no setter.", fallback)
+                .addStatement("$N = false", isIntact)
+                .endControlFlow()
+                .beginControlFlow("if (!$N)", isIntact)
+                .addStatement("$N = $N($L)", instance, fallback, join(struct.components(), this::parameter, ",$W"))
+                .endControlFlow();
+        return List.of(returning(factory.addCode(writes.verification())), fallback);
+    }
+
+    /** Begins a method that takes all components and creates the instance. */
+    private MethodSpec.Builder creating(String name) {
+        MethodSpec.Builder method = MethodSpec.methodBuilder(name)
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
                 .returns(struct.className());
         struct.components().forEach(component -> method.addParameter(type(component), locals.of(component)));
-        method.addStatement(
-                "$1T $2N = new $1T($3L)",
+        return method.addStatement(
+                "$T $N = $L($L)",
                 struct.className(),
                 instance,
+                access.factory() == null
+                        ? CodeBlock.of("new $T", struct.className())
+                        : CodeBlock.of("$T.$N", struct.className(), access.factory()),
                 join(access.parameters(), this::argument, ",$W"));
-        method.addCode(orderChecks());
-        for (String component : struct.components()) {
-            String setter = access.setters().get(component);
-            boolean isOptional =
-                    !component.equals(struct.taggedFields()) && struct.keepsInitializer(struct.field(component));
-            if (isOptional) {
-                // Unboxed, so that the call selects the setter with the field's type.
-                CodeBlock value = CodeBlock.of(
-                        "$L.$LValue()",
-                        parameter(component),
-                        type(component).unbox().withoutAnnotations());
-                method.beginControlFlow("if ($L != null)", parameter(component))
-                        .addStatement(
-                                setter != null ? "$N.$N($L)" : "$N.$N = $L",
-                                instance,
-                                setter != null ? setter : component,
-                                value)
-                        .endControlFlow();
-            } else if (setter != null) {
-                method.addStatement("$N.$N($L)", instance, setter, argument(component));
-            } else if (!access.parameters().contains(component)) {
-                method.addStatement("$N.$N = $L", instance, component, argument(component));
-            }
-        }
+    }
+
+    private MethodSpec returning(MethodSpec.Builder method) {
         return method.addStatement("return $N", instance).build();
+    }
+
+    /** Returns the statements that reject an instance in a variable if decoding could not fill its final collections. */
+    CodeBlock requireFillable(String variable) {
+        CodeBlock.Builder code = CodeBlock.builder();
+        access.writes().forEach((component, write) -> {
+            if (write.mode() == Mode.FILL && access.getters().containsKey(component)) {
+                CodeBlock getter = Instances.read(struct, variable, component);
+                code.addStatement("$T.requireFillable($L, $L, $L)", CLASS_VALUES, place(component), getter, getter);
+            }
+        });
+        return code.build();
     }
 
     /** Checks the parameters that have one type, because reordering them changes nothing that javac or the JVM checks. */
@@ -136,54 +151,43 @@ final class ClassMethods {
         return components.stream().map(code).collect(CodeBlock.joining(separator));
     }
 
-    private CodeBlock parameter(String component) {
+    CodeBlock parameter(String component) {
         return CodeBlock.of("$N", locals.of(component));
     }
 
-    private CodeBlock value(String component) {
+    CodeBlock value(String component) {
         String getter = access.getters().get(component);
         return getter != null ? CodeBlock.of("$N.$N()", instance, getter) : CodeBlock.of("$N.$N", instance, component);
     }
 
-    /** Returns the value for the instance, with the mutable collections that the authors of a class expect. */
-    private CodeBlock argument(String component) {
-        int depth = component.equals(struct.taggedFields()) ? 0 : depth(struct.field(component));
-        if (depth == 0) {
-            return parameter(component);
-        }
-        return isList(type(component))
-                ? CodeBlock.of("$T.mutableList($L)", CLASS_VALUES, parameter(component))
-                : CodeBlock.of("$T.mutable($L, $L)", CLASS_VALUES, parameter(component), depth);
+    /** Returns the value for the instance. */
+    CodeBlock argument(String component) {
+        FieldModel field = struct.field(component);
+        return field == null ? parameter(component) : MutableValues.of(field, parameter(component));
     }
 
-    private static int depth(FieldModel field) {
-        return depth(field.conversion(), field);
+    /** Returns the arguments that name a field in an error. */
+    CodeBlock place(String component) {
+        return CodeBlock.of("$S, $S", struct.schema().name(), Accessors.pathName(struct.field(component)));
     }
 
-    /** Returns how many collections, and optionals around them, are nested in a value before any wrapper or adapter. */
-    private static int depth(Conversion conversion, FieldModel field) {
-        if (conversion instanceof OptionalConversion optional) {
-            int inner = depth(optional.inner(), field);
-            return inner == 0 || optional.isNullWhenEmpty() ? inner : inner + 1;
-        }
-        if (conversion instanceof MapConversion) {
-            return 1 + depth(field.struct().field("value"));
-        }
-        boolean isCollection = conversion instanceof Plain
-                ? isList(conversion.javaType())
-                : conversion instanceof ListConversion
-                        || conversion instanceof CollectionConversion
-                        || conversion instanceof SetConversion
-                        || conversion instanceof StructSetConversion;
-        return isCollection ? 1 : 0;
+    boolean keepsInitializer(String component) {
+        return !component.equals(struct.taggedFields()) && struct.keepsInitializer(struct.field(component));
     }
 
-    private static boolean isList(TypeName type) {
-        return type instanceof ParameterizedTypeName generic
-                && generic.rawType().withoutAnnotations().equals(ClassName.get(List.class));
+    StructModel struct() {
+        return struct;
     }
 
-    private TypeName type(String component) {
+    LocalNames locals() {
+        return locals;
+    }
+
+    String instance() {
+        return instance;
+    }
+
+    TypeName type(String component) {
         return ConstructorCall.type(struct, component);
     }
 }

@@ -3,11 +3,13 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import dev.wirecord.processor.model.ClassAccess;
+import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Emits the code that depends on a struct's {@link StructModel#access() access}: reading its values, and creating it. */
@@ -32,9 +34,12 @@ final class Instances {
         return struct.isSealedEvent() ? arguments : CodeBlock.of("new $T($L)", struct.className(), arguments);
     }
 
-    /** Returns the methods that {@link #create} calls for these structs. */
-    static List<MethodSpec> factories(Collection<StructModel> structs) {
-        return classes(structs).map(ClassMethods::factory).toList();
+    /** Returns the methods that {@link #create} calls; {@code isSet} emits the condition that a value is no default. */
+    static List<MethodSpec> factories(
+            Collection<StructModel> structs, BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
+        return classes(structs)
+                .flatMap(methods -> methods.factories(isSet).stream())
+                .toList();
     }
 
     /** Returns the methods that {@link #read} calls for these structs. */
@@ -56,7 +61,7 @@ final class Instances {
                 : Optional.empty();
     }
 
-    /** Returns the statements that reject an instance with more state than the struct's fields. */
+    /** Returns the statements that reject an instance whose state could not be restored from the struct's fields. */
     static CodeBlock requireExact(StructModel struct, String variable) {
         CodeBlock.Builder code = CodeBlock.builder();
         if (canBeSubclass(struct)) {
@@ -69,6 +74,7 @@ final class Instances {
                             variable)
                     .endControlFlow();
         }
+        classes(List.of(struct)).forEach(methods -> code.add(methods.requireFillable(variable)));
         return code.build();
     }
 

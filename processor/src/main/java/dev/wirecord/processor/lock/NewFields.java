@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.conversion.JdkConversion;
 import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.processor.declaration.FieldDeclaration;
@@ -18,7 +19,9 @@ final class NewFields {
                 || "null".equals(field.defaultValue().value())) {
             return false;
         }
-        return field.type().conversion() instanceof UserConversion
+        // The JDK's types accept their defaults.
+        return (field.type().conversion() instanceof UserConversion
+                        && !(field.type().conversion() instanceof JdkConversion))
                 || (field.struct() != null
                         && !field.type().isArray()
                         && field.struct().components().stream().anyMatch(NewFields::hasConvertedDefault));

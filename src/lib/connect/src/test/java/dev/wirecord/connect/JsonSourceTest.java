@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.wirecord.annotation.KafkaCode;
@@ -59,6 +61,22 @@ class JsonSourceTest {
         record Waived() implements Payment {}
     }
 
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Wrapped.class, name = "GIFT_WRAPPED"))
+    @KafkaEvent(byName = true)
+    @SuppressWarnings("wirecord") // There is no wire lock.
+    abstract static sealed class Parcel {}
+
+    @KafkaEvent
+    @SuppressWarnings("wirecord")
+    static final class Wrapped extends Parcel {
+        boolean isGift;
+
+        public boolean isGift() {
+            return isGift;
+        }
+    }
+
     @KafkaValue
     record Sku(String value) {}
 
@@ -80,6 +98,8 @@ class JsonSourceTest {
 
     static Stream<Arguments> accepted() {
         return Stream.of(
+                arguments(Wrapped.class, "{'kind':'GIFT_WRAPPED','gift':true}"),
+                arguments(Parcel.class, "{'kind':'GIFT_WRAPPED','gift':true}"),
                 arguments(Labels.class, "{'texts':{'color':'red','size':'L'},'places':{'7':{'city':'Oslo'}}}"),
                 arguments(Labels.class, "{'texts':{'key':'a','value':'b'},'places':{}}"),
                 arguments(Labels.class, "{'texts':[{'key':'a','value':'b'}],'places':null}"),
@@ -105,6 +125,7 @@ class JsonSourceTest {
 
     static Stream<Arguments> rejected() {
         return Stream.of(
+                arguments(Wrapped.class, "{'kind':'RETURNED','gift':true}"),
                 arguments(Labels.class, "{'texts':{'color':{'name':'red'}},'places':{}}"),
                 arguments(Labels.class, "{'texts':{},'places':{},'notes':'x'}"),
                 arguments(Payment.class, "{'id':'17'}"),

@@ -248,7 +248,9 @@ final class CodecSerializer<T> extends TypeSerializer<T> {
     private record Serialized(Class<?> recordType, String versions) implements Serializable {
 
         private Object readResolve() {
-            return of(recordType, versions);
+            CodecSerializer<?> serializer = of(recordType, versions);
+            KeyHash.warnIfUnhashable(serializer);
+            return serializer;
         }
     }
 }

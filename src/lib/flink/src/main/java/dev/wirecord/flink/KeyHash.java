@@ -1,5 +1,6 @@
 package dev.wirecord.flink;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -11,6 +12,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Detects that the hash codes of a key record have changed. Flink assigns key groups by {@code hashCode}, and a record's
@@ -29,6 +32,8 @@ final class KeyHash {
     static final String LEARNED_REMEDY = "Declare a hashCode() that returns the old values, in which the hash of an"
             + " unknown enum code is the code, or convert the state with the State Processor API. An OpenEnum of an enum"
             + " without codes is stored by name, and keeps its hash codes when it gains a constant";
+
+    private static final Logger LOG = LoggerFactory.getLogger(WirecordTypeInfo.class);
 
     private KeyHash() {}
 
@@ -56,6 +61,28 @@ final class KeyHash {
         return StackWalker.getInstance()
                 .walk(frames -> frames.anyMatch(
                         frame -> frame.getMethodName().equals("setPreviousSerializerSnapshotForRestoredState")));
+    }
+
+    /**
+     * Warns if a task is loading the serializer of its keys, and equal keys have different hash codes. Flink checks that only
+     * for its own types, and calls no method of other type information that would identify a key.
+     */
+    static void warnIfUnhashable(CodecSerializer<?> serializer) {
+        boolean isKey = StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("getStateKeySerializer")));
+        Class<?> type = serializer.codec().recordType();
+        if (isKey && (hasIdentityHashCode(type) || serializer.samples().differIn(serializer.codec()))) {
+            String warning =
+                    type.getName() + " is a keyBy key, but equal values have different hash codes, so each record"
+                            + " gets new state. Declare equals and hashCode in it, and in the classes inside it";
+            LOG.warn("{}", warning);
+            // A job in an IDE or a test often has no SLF4J binding.
+            System.getLogger(WirecordTypeInfo.class.getName()).log(System.Logger.Level.WARNING, warning);
+        }
+    }
+
+    private static boolean hasIdentityHashCode(Class<?> type) {
+        return !Modifier.isAbstract(type.getModifiers()) && hashCodeOf(type).getDeclaringClass() == Object.class;
     }
 
     /** Returns whether the heap backend is restoring state, for which it reads every key. The others copy bytes. */
@@ -97,8 +124,12 @@ final class KeyHash {
 
     // Compilers make the implicit method final.
     private static boolean hasImplicitHashCode(Class<?> record) {
+        return Modifier.isFinal(hashCodeOf(record).getModifiers());
+    }
+
+    private static Method hashCodeOf(Class<?> type) {
         try {
-            return Modifier.isFinal(record.getMethod("hashCode").getModifiers());
+            return type.getMethod("hashCode");
         } catch (NoSuchMethodException e) {
             throw new LinkageError("every class has hashCode", e);
         }

@@ -9,15 +9,18 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.logging.Logger;
 import org.apache.flink.api.common.serialization.SerializerConfigImpl;
 import org.apache.flink.api.common.typeinfo.TypeInfo;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.TypeSerializerSchemaCompatibility;
 import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
+import org.apache.flink.configuration.Configuration;
 import org.apache.flink.core.memory.DataInputDeserializer;
 import org.apache.flink.core.memory.DataOutputSerializer;
 import org.apache.flink.runtime.state.StateSerializerProvider;
+import org.apache.flink.streaming.api.graph.StreamConfig;
 import org.junit.jupiter.api.Test;
 
 /** Classes as values and keys. */
@@ -65,6 +68,31 @@ class ClassesTest {
     void aKeyIsRestoredOnlyIfItsHashCodesAreReproducible() throws IOException {
         assertTrue(asKey(Customer.class).isCompatibleAsIs());
         assertTrue(asKey(Cart.class).isIncompatible());
+    }
+
+    @KafkaEvent
+    record CartKey(Cart cart) {}
+
+    @Test
+    void aKeyWithoutHashCodeIsReportedWhenATaskLoadsIt() {
+        Logger log = Logger.getLogger(WirecordTypeInfo.class.getName());
+        List<String> warnings = new ArrayList<>();
+        log.setFilter(record -> !warnings.add(record.getMessage().replaceFirst(" is a keyBy key.*hashCode.*", "")));
+        try {
+            for (Class<?> type : List.of(Customer.class, Cart.class, CartKey.class)) {
+                StreamConfig task = new StreamConfig(new Configuration());
+                task.setStateKeySerializer(CodecSerializer.of(type));
+                task.setTypeSerializerOut(CodecSerializer.of(Cart.class));
+                task.serializeAllConfigs();
+
+                task.getTypeSerializerOut(type.getClassLoader());
+                task.getStateKeySerializer(type.getClassLoader());
+            }
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertEquals(List.of(Cart.class.getName(), CartKey.class.getName()), warnings);
     }
 
     private static <T> TypeSerializerSchemaCompatibility<T> asKey(Class<T> type) throws IOException {

@@ -6,6 +6,7 @@ import dev.wirecord.explain.FieldValues;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.LogicalType.Unknown;
+import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.logical.ValidValues;
 import dev.wirecord.logical.ValueLimits;
 import dev.wirecord.schema.ArrayType;
@@ -125,7 +126,7 @@ final class RandomMessages {
         LogicalType logical = LogicalType.of(field);
         Kind kind = logical.kind();
         if (kind == Kind.DECIMAL) {
-            return decimal();
+            return decimal(SourceFacts.of(field).isInteger());
         }
         if (kind == Kind.FLOAT32) {
             return (double) ((Double) scalar(ScalarType.FLOAT64)).floatValue();
@@ -157,10 +158,12 @@ final class RandomMessages {
         return scalar((ScalarType) type);
     }
 
-    private FieldValues decimal() {
-        int scale = edgeCases
-                ? chance.of(0, 2, -1, chance.below(40), ValueLimits.MAX_SCALE, -ValueLimits.MAX_SCALE)
-                : chance.below(3);
+    private FieldValues decimal(boolean isInteger) {
+        int scale = isInteger
+                ? 0
+                : edgeCases
+                        ? chance.of(0, 2, -1, chance.below(40), ValueLimits.MAX_SCALE, -ValueLimits.MAX_SCALE)
+                        : chance.below(3);
         BigInteger unscaled =
                 BigInteger.valueOf((Long) scalar(ScalarType.INT64)).pow(edgeCases ? chance.of(1, 1, 3) : 1);
         Map<String, Object> fields = new LinkedHashMap<>();

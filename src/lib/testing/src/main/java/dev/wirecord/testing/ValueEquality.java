@@ -1,5 +1,6 @@
 package dev.wirecord.testing;
 
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Collection;
@@ -41,7 +42,7 @@ final class ValueEquality {
             return Stream.of(plain.getRecordComponents())
                     .allMatch(component -> isReliable(component.getGenericType(), visited));
         }
-        if (plain.isInterface() && plain.isSealed()) {
+        if (plain.isSealed() && Modifier.isAbstract(plain.getModifiers()) && !plain.isEnum()) {
             return Stream.of(plain.getPermittedSubclasses()).allMatch(subclass -> isReliable(subclass, visited));
         }
         return plain.isPrimitive() || overridesEquals(plain);

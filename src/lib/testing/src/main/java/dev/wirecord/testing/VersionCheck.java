@@ -8,6 +8,7 @@ import dev.wirecord.explain.ValueReader;
 import dev.wirecord.explain.ValueWriter;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
+import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
@@ -26,7 +27,7 @@ final class VersionCheck<T> {
     VersionCheck(VersionedCodec<T> codec, FailureReport report) {
         this.codec = codec;
         this.schema = codec.codec().schema();
-        boolean isSealedEvent = codec.codec().recordType().isInterface()
+        boolean isSealedEvent = Modifier.isAbstract(codec.codec().recordType().getModifiers())
                 && codec.codec().recordType().isSealed()
                 && schema.body().fields().size() == 1;
         this.javaStruct = isSealedEvent ? schema.body().fields().get(0).struct() : schema.body();

@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.type.TaggedFields;
+import java.math.BigInteger;
+import java.sql.Timestamp;
+import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** {@link RoundTrip} with classes that have no {@code equals}. */
@@ -39,6 +44,24 @@ class ClassesTest {
         void setGrams(int grams) {
             this.grams = grams;
         }
+    }
+
+    @KafkaEvent(byName = true)
+    abstract static sealed class Block {
+        Date day;
+    }
+
+    static final class Mined extends Block {
+        Timestamp at;
+        BigInteger number;
+        BigInteger gas;
+        Map<String, List<BigInteger>> fees;
+        final List<String> miners = new ArrayList<>();
+    }
+
+    @Test
+    void checksASealedClassWithRandomDatesAndIntegers() {
+        RoundTrip.of(Block.class).check();
     }
 
     @Test

@@ -21,9 +21,11 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
     private static final int MAX_NUMBER_EXPONENT = 308;
 
     private final BytesForm unscaled;
+    private final boolean isInteger;
 
-    DecimalForm(StructForm struct, List<ScalarForm> parts) {
+    DecimalForm(StructForm struct, List<ScalarForm> parts, boolean isInteger) {
         super(struct, parts);
+        this.isInteger = isInteger;
         this.unscaled = (BytesForm) parts.get(1);
     }
 
@@ -93,7 +95,15 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
 
     @Override
     List<Object> toParts(BigDecimal value) {
-        return List.of((long) value.scale(), ByteBuffer.wrap(Conversions.toUnscaled(value)));
+        // First, because it rejects the scales and sizes for which the following would take long.
+        byte[] bytes = Conversions.toUnscaled(value);
+        if (!isInteger || value.scale() == 0) {
+            return List.of((long) value.scale(), ByteBuffer.wrap(bytes));
+        }
+        if (value.remainder(BigDecimal.ONE).signum() != 0) {
+            throw new IllegalArgumentException("a BigInteger must be a whole number");
+        }
+        return toParts(new BigDecimal(value.toBigInteger()));
     }
 
     @Override

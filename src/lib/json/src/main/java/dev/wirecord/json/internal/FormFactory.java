@@ -167,7 +167,7 @@ final class FormFactory {
             return new OptionalForm(struct, parts.get(0));
         }
         if (logical.kind() == Kind.DECIMAL && parts.get(1) instanceof BytesForm) {
-            return new DecimalForm(struct, parts);
+            return new DecimalForm(struct, parts, SourceFacts.of(field).isInteger());
         }
         return logical.kind().isTimeStruct()
                 ? new DateTimeForm<>(struct, parts, (TimeFormat.OfStruct<?>) TimeFormat.of(logical.kind()))

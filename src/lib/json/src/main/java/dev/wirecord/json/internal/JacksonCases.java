@@ -9,6 +9,7 @@ import dev.wirecord.logical.LogicalType.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ public final class JacksonCases {
     /**
      * A case, and where its components are.
      *
-     * @param typeId the member that names the case; null if the case was deduced from its components
+     * @param typeId the member that names the case; null if it is a component, or the case was deduced from those
      * @param isWrapper whether the components are inside that member, and not beside it
      */
     public record Match(Field unionCase, @Nullable String typeId, boolean isWrapper) {}
@@ -48,11 +49,21 @@ public final class JacksonCases {
 
     /** Returns the case of an object, or null unless it identifies exactly one. */
     public static @Nullable Match find(StructOutline union, ObjectNode object) {
+        Field declared =
+                only(union, each -> each.struct() != null && each.struct().typeIdMember(object) != null);
+        if (declared != null && declared.struct() != null) {
+            String member = Objects.requireNonNull(declared.struct().typeIdMember(object));
+            // The type id may be one of the case's fields too.
+            return new Match(
+                    declared,
+                    has(declared, member) ? null : member,
+                    object.get(member).isObject());
+        }
         List<Match> matches = new ArrayList<>();
         for (Map.Entry<String, JsonNode> member : object.properties()) {
             JsonNode value = member.getValue();
             // The text of a component could equal a case's name by chance.
-            if (union.fields().stream().anyMatch(each -> has(each, member.getKey()))) {
+            if (union.fields().stream().anyMatch(each -> hasWithoutAliases(each, member.getKey()))) {
                 continue;
             }
             Field byKey = object.size() == 1 && value.isObject() ? named(union, member.getKey()) : null;
@@ -79,9 +90,14 @@ public final class JacksonCases {
         boolean isUnion = names.size() == 1
                 && union.field(names.get(0)) != null
                 && object.get(names.get(0)).isObject();
-        Field match = names.isEmpty() || isUnion
-                ? null
-                : only(union, each -> names.stream().allMatch(name -> has(each, name)));
+        if (names.isEmpty() || isUnion) {
+            return null;
+        }
+        // An alias must not make an object ambiguous that identifies a case without it.
+        Field match = only(union, each -> names.stream().allMatch(name -> hasWithoutAliases(each, name)));
+        if (match == null) {
+            match = only(union, each -> names.stream().allMatch(name -> has(each, name)));
+        }
         return match == null ? null : new Match(match, null, /* isWrapper= */ false);
     }
 
@@ -96,6 +112,11 @@ public final class JacksonCases {
     private static @Nullable Field only(StructOutline union, Predicate<Field> test) {
         List<Field> cases = union.fields().stream().filter(test).toList();
         return cases.size() == 1 ? cases.get(0) : null;
+    }
+
+    private static boolean hasWithoutAliases(Field unionCase, String component) {
+        Field field = unionCase.struct() == null ? null : unionCase.struct().field(component);
+        return field != null && !field.facts().aliases().contains(component);
     }
 
     private static boolean has(Field unionCase, String component) {

@@ -11,6 +11,7 @@ import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -52,10 +53,22 @@ final class JacksonForms {
         if (!json.isObject()) {
             return json;
         }
+        String typeId = struct.typeIdMember(json);
+        if (typeId != null && json.get(typeId).isObject()) {
+            return struct(struct, json.get(typeId));
+        }
         ObjectNode converted = NODES.objectNode();
+        Map<Integer, JsonNode> seen = new HashMap<>();
         for (Map.Entry<String, JsonNode> member : json.properties()) {
             Field field = struct.field(member.getKey());
             JsonNode value = member.getValue();
+            // Jackson writes a value twice if its getter and its visible field have different names.
+            boolean isRepeated = field != null
+                    && !field.facts().aliases().isEmpty()
+                    && value.equals(seen.putIfAbsent(field.index(), value));
+            if (isRepeated || (field == null && member.getKey().equals(typeId))) {
+                continue;
+            }
             if (field == null
                     ? !value.equals(NO_TAGGED_FIELDS)
                     : !(value.isNull() && isNullAsDefault(field.schema()))) {

@@ -26,7 +26,7 @@ public final class JsonNames {
         return FieldPaths.component(field.name());
     }
 
-    /** Returns the index of each field by the names that input may use: its member's, and its Java component's. */
+    /** Returns the index of each field by the names that input may use: its member's, its Java component's and Jackson's. */
     public static Map<String, Integer> indexes(StructSchema struct) {
         Map<String, Integer> indexes = new HashMap<>();
         List<FieldSchema> fields = struct.fields();
@@ -37,6 +37,13 @@ public final class JsonNames {
             }
             // Replaces a component of that name, so that renaming one cannot change the meaning of stored JSON.
             indexes.put(of(fields.get(i)), i);
+        }
+        for (int i = 0; i < fields.size(); i++) {
+            for (String alias : SourceFacts.of(fields.get(i)).aliases()) {
+                if (!alias.equals(VERSION) && !alias.equals(UNKNOWN_TAGS)) {
+                    indexes.putIfAbsent(alias, i);
+                }
+            }
         }
         return indexes;
     }

@@ -27,6 +27,7 @@ final class KnownMembers {
             if (!component.isEmpty()) {
                 names.add(component);
             }
+            names.addAll(SourceFacts.of(field).aliases());
             if (field.type() == ScalarType.RECORDS) {
                 names.add(JsonNames.sizeOf(field));
             }

@@ -1,5 +1,6 @@
 package dev.wirecord.json.internal;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.SourceFacts;
@@ -109,6 +110,21 @@ public final class StructOutline {
     /** Returns the field with this member name or component name, or null. */
     public @Nullable Field field(String name) {
         return byName.get(name);
+    }
+
+    /** Returns the member with the class's own type id in Jackson's JSON, or null. A wrapper object's member is the id. */
+    public @Nullable String typeIdMember(JsonNode json) {
+        for (Field field : fields) {
+            String property = field.facts().typeProperty();
+            for (String id : field.facts().typeIds()) {
+                if (property.isEmpty()
+                        ? json.size() == 1 && json.path(id).isObject() && field(id) == null
+                        : id.equals(json.path(property).textValue())) {
+                    return property.isEmpty() ? id : property;
+                }
+            }
+        }
+        return null;
     }
 
     /** Returns the fields in the order of the schema. */

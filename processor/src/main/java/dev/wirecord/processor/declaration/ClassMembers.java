@@ -1,0 +1,157 @@
+package dev.wirecord.processor.declaration;
+
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.ExecutableType;
+import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.WildcardType;
+import javax.lang.model.util.Types;
+
+/** The types and accessors of a class's fields, as a codec sees them. Accessors match by name and type. */
+final class ClassMembers {
+
+    private final ReadContext context;
+    private final Types types;
+    private final ClassHierarchy hierarchy;
+    private final SourceAnchor use;
+
+    ClassMembers(ReadContext context, ClassHierarchy hierarchy, SourceAnchor use) {
+        this.context = context;
+        this.types = context.types();
+        this.hierarchy = hierarchy;
+        this.use = use;
+    }
+
+    ClassHierarchy hierarchy() {
+        return hierarchy;
+    }
+
+    /** Returns the type of a field's values, with the type arguments that the class gives its superclasses. */
+    TypeMirror typeOf(VariableElement field) {
+        TypeMirror type = isGeneric(field) ? asMember(field) : field.asType();
+        if (isAccessible(field) || !contains(type, TypeKind.WILDCARD)) {
+            return type;
+        }
+        // Kotlin gives the field of a `var` a wildcard that its getter lacks.
+        return namedGetters(field)
+                .map(getter -> returnType(getter, field))
+                .filter(returned -> isVariant(returned, type))
+                .findFirst()
+                .orElse(type);
+    }
+
+    private static boolean isGeneric(VariableElement field) {
+        return contains(field.asType(), TypeKind.TYPEVAR);
+    }
+
+    private static boolean contains(TypeMirror type, TypeKind kind) {
+        Stream<? extends TypeMirror> parts = switch (type.getKind()) {
+            case ARRAY -> Stream.of(((ArrayType) type).getComponentType());
+            case DECLARED -> ((DeclaredType) type).getTypeArguments().stream();
+            case WILDCARD -> Stream.ofNullable(((WildcardType) type).getExtendsBound());
+            default -> Stream.empty();
+        };
+        return type.getKind() == kind || parts.anyMatch(part -> contains(part, kind));
+    }
+
+    private TypeMirror asMember(Element member) {
+        return types.asMemberOf((DeclaredType) hierarchy.type().asType(), member);
+    }
+
+    TypeMirror returnType(ExecutableElement getter, VariableElement field) {
+        return isGeneric(field) ? ((ExecutableType) asMember(getter)).getReturnType() : getter.getReturnType();
+    }
+
+    TypeMirror parameterType(ExecutableElement setter, VariableElement field) {
+        return isGeneric(field)
+                ? ((ExecutableType) asMember(setter)).getParameterTypes().get(0)
+                : setter.getParameters().get(0).asType();
+    }
+
+    boolean hasType(VariableElement field, TypeMirror type) {
+        return TypeName.get(typeOf(field)).equals(TypeName.get(type));
+    }
+
+    /** Returns whether a parameter has the field's type, or that type with wildcards. */
+    boolean fits(VariableElement field, TypeMirror parameter) {
+        return hasType(field, parameter) || isVariant(typeOf(field), parameter);
+    }
+
+    private boolean isVariant(TypeMirror type, TypeMirror withWildcards) {
+        return contains(withWildcards, TypeKind.WILDCARD)
+                && TypeNames.qualified(type).equals(TypeNames.qualified(withWildcards))
+                && types.isSubtype(type, withWildcards);
+    }
+
+    Optional<ExecutableElement> getter(VariableElement field) {
+        return namedGetters(field)
+                .filter(method -> hasType(field, returnType(method, field)) && isCallable(method))
+                .findFirst();
+    }
+
+    /** Returns the methods that have the name of a field's getter, whatever their types and modifiers are. */
+    Stream<ExecutableElement> namedGetters(VariableElement field) {
+        return names(field, BeanNames::getters).map(hierarchy::method).flatMap(Optional::stream);
+    }
+
+    /** Returns the setter whose parameter has an accepted type. */
+    Optional<ExecutableElement> setter(VariableElement field, Predicate<TypeMirror> accepts) {
+        // Only the first method of a name counts, because it overrides the others.
+        return names(field, BeanNames::setters)
+                .flatMap(name -> setters(name)
+                        .filter(method -> accepts.test(parameterType(method, field)))
+                        .limit(1))
+                .filter(this::isCallable)
+                .findFirst();
+    }
+
+    /** Returns the methods that have the name of a field's setter, whatever their types and modifiers are. */
+    Stream<ExecutableElement> namedSetters(VariableElement field) {
+        return names(field, BeanNames::setters).flatMap(this::setters);
+    }
+
+    private Stream<ExecutableElement> setters(String name) {
+        return hierarchy.methods().stream()
+                .filter(method -> method.getSimpleName().contentEquals(name)
+                        && method.getParameters().size() == 1);
+    }
+
+    /** Returns the possible names of an accessor. If {@code active} and {@code isActive} both exist, neither gets the other's. */
+    private Stream<String> names(VariableElement field, Function<VariableElement, List<String>> names) {
+        return names.apply(field).stream()
+                .filter(name -> hierarchy.fields().stream()
+                        .filter(other -> other.getSimpleName().length()
+                                < field.getSimpleName().length())
+                        .noneMatch(other -> names.apply(other).contains(name)));
+    }
+
+    boolean isReadable(VariableElement field) {
+        return isAccessible(field) || getter(field).isPresent();
+    }
+
+    boolean isCallable(ExecutableElement method) {
+        return isAccessible(method) && !ClassHierarchy.throwsChecked(method);
+    }
+
+    /** Returns whether the codec can use a member through the class, and so can the builder of a record with the class. */
+    boolean isAccessible(Element member) {
+        Set<Modifier> modifiers = member.getModifiers();
+        return modifiers.contains(Modifier.PUBLIC)
+                || (!modifiers.contains(Modifier.PRIVATE)
+                        && context.isLocal(member, use)
+                        && context.isLocal(hierarchy.type(), use));
+    }
+}

@@ -1,0 +1,143 @@
+package dev.wirecord.processor.declaration;
+
+import dev.wirecord.processor.model.ClassAccess.JsonNames;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.util.Elements;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the names that Jackson gives a class and its properties. */
+final class JsonNamesReader {
+
+    private static final Pattern GETTER = Pattern.compile("(?:get|is)(?=.)(\\p{Lu}*)(.*)");
+
+    // The names become words of a field's marker in the schema.
+    private static final Pattern STORABLE = Pattern.compile("[\\p{L}\\p{N}_$@#.:/+-]{1,300}");
+
+    private static final Map<String, String> TYPE_PROPERTIES =
+            Map.of("NAME", "@type", "SIMPLE_NAME", "@type", "CLASS", "@class", "MINIMAL_CLASS", "@c");
+
+    private final Elements elements;
+    private final ClassHierarchy hierarchy;
+    private final TypeElement type;
+
+    JsonNamesReader(Elements elements, ClassHierarchy hierarchy) {
+        this.elements = elements;
+        this.hierarchy = hierarchy;
+        this.type = hierarchy.type();
+    }
+
+    /** Returns the names, given the getter of each field that has one. */
+    JsonNames read(Map<String, String> getters) {
+        SortedMap<String, List<String>> properties = new TreeMap<>();
+        for (VariableElement field : hierarchy.storedFields()) {
+            String name = field.getSimpleName().toString();
+            properties.put(name, storable(properties(field, getters.get(name))));
+        }
+        for (TypeElement base : ClassHierarchy.withSupertypes(type).toList()) {
+            AnnotationMirror info = JsonAnnotations.find(base, "JsonTypeInfo").orElse(null);
+            if (info != null) {
+                String use = attribute(info, "use", "NONE");
+                String include = attribute(info, "include", "PROPERTY");
+                boolean isWrapper = include.equals("WRAPPER_OBJECT");
+                if (!TYPE_PROPERTIES.containsKey(use) || !(isWrapper || include.matches("(EXISTING_)?PROPERTY"))) {
+                    break;
+                }
+                String property = isWrapper ? "" : attribute(info, "property", TYPE_PROPERTIES.get(use));
+                if (isWrapper || STORABLE.matcher(property).matches()) {
+                    return new JsonNames(properties, property, storable(typeIds(use, base)));
+                }
+                break;
+            }
+        }
+        return new JsonNames(properties, "", List.of());
+    }
+
+    private static List<String> storable(List<String> names) {
+        return names.stream().filter(STORABLE.asMatchPredicate()).toList();
+    }
+
+    private static String attribute(AnnotationMirror mirror, String name, String otherwise) {
+        return JsonAnnotations.texts(mirror, name).stream()
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse(otherwise);
+    }
+
+    /** Returns the annotated names of a field, and those that follow from its getter or its own name. */
+    List<String> properties(VariableElement field, @Nullable String getter) {
+        Stream<String> implicit = Stream.of(field.getSimpleName().toString());
+        Matcher name = GETTER.matcher(getter == null ? "" : getter);
+        if (name.matches()) {
+            // For getETag, Jackson 2 writes etag, and Jackson 3 keeps several leading capitals.
+            String capitals = name.group(1);
+            implicit = Stream.concat(
+                    implicit,
+                    Stream.of(capitals.toLowerCase(Locale.ROOT), capitals)
+                            .limit(capitals.length() > 1 ? 2 : 1)
+                            .map(start -> start + name.group(2)));
+        }
+        return Stream.concat(PropertyNames.annotated(field, type).stream(), implicit.map(this::withStrategy))
+                .distinct()
+                .toList();
+    }
+
+    private String withStrategy(String name) {
+        String strategy = ClassHierarchy.withSupertypes(type)
+                .flatMap(each -> JsonAnnotations.value(each, "JsonNaming").stream())
+                .findFirst()
+                .orElse("");
+        return switch (strategy) {
+            case "SnakeCaseStrategy" -> separate(name, "_");
+            case "UpperSnakeCaseStrategy" -> separate(name, "_").toUpperCase(Locale.ROOT);
+            case "KebabCaseStrategy" -> separate(name, "-");
+            case "LowerDotCaseStrategy" -> separate(name, ".");
+            case "LowerCaseStrategy" -> separate(name, "");
+            case "UpperCamelCaseStrategy" -> name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+            default -> name;
+        };
+    }
+
+    private static String separate(String name, String separator) {
+        return name.replaceAll("(?<=[^\\p{Lu}_])(?=\\p{Lu})", separator).toLowerCase(Locale.ROOT);
+    }
+
+    private List<String> typeIds(String use, TypeElement base) {
+        String binary = elements.getBinaryName(type).toString();
+        if (use.endsWith("CLASS")) {
+            String home = elements.getPackageOf(base).getQualifiedName() + ".";
+            boolean isRelative = use.equals("MINIMAL_CLASS") && binary.startsWith(home);
+            return List.of(isRelative ? binary.substring(home.length() - 1) : binary);
+        }
+        Stream<String> listed = ClassHierarchy.withSupertypes(type)
+                .flatMap(each -> JsonAnnotations.find(each, "JsonSubTypes").stream())
+                .flatMap(subtypes -> JsonAnnotations.values(subtypes, "value"))
+                .flatMap(entry -> entry instanceof AnnotationMirror mirror ? listedNames(mirror) : Stream.empty());
+        Optional<String> own = JsonAnnotations.value(type, "JsonTypeName");
+        // A mapper that writes the class alone may not know the subtypes of its base, and then uses the default.
+        String unlisted = use.equals("NAME")
+                ? binary.replaceFirst(".*\\.", "")
+                : type.getSimpleName().toString();
+        return Stream.concat(listed, Stream.of(own.orElse(unlisted))).distinct().toList();
+    }
+
+    private Stream<String> listedNames(AnnotationMirror entry) {
+        boolean isOwn = JsonAnnotations.values(entry, "value")
+                .anyMatch(value -> value instanceof DeclaredType listed
+                        && listed.asElement().equals(type));
+        return Stream.of("name", "names")
+                .filter(attribute -> isOwn)
+                .flatMap(attribute -> JsonAnnotations.texts(entry, attribute).stream());
+    }
+}

@@ -1,0 +1,215 @@
+package dev.wirecord.processor.emit;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.model.ClassAccess;
+import dev.wirecord.processor.model.ClassAccess.Mode;
+import dev.wirecord.processor.model.ClassAccess.Write;
+import dev.wirecord.processor.model.FieldModel;
+import dev.wirecord.schema.Versions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * Emits the statements that give a new instance of a class its decoded values.
+ *
+ * <p>Setters can throw for null, or change other fields. {@link #checked} only detects that, with comparisons that the JIT
+ * removes for ordinary setters. The codec then starts again with {@link #restoring}.
+ */
+final class FieldWrites {
+
+    private static final ClassName RESTORER = ClassName.get("dev.wirecord.codec", "FieldRestorer");
+    private static final ClassName VALUES = ClassMethods.CLASS_VALUES;
+
+    private final ClassMethods methods;
+    private final ClassAccess access;
+    private final BiFunction<FieldModel, CodeBlock, CodeBlock> isSet;
+
+    /** The fields that the constructor has set and that can be set again, followed by those that it has not set. */
+    private final List<String> order;
+
+    /** Creates an emitter; {@code isSet} emits the condition that a value is not its field's default. */
+    FieldWrites(ClassMethods methods, ClassAccess access, BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
+        this.methods = methods;
+        this.access = access;
+        this.isSet = isSet;
+        this.order = Stream.concat(
+                        access.parameters().stream().filter(access.writes()::containsKey),
+                        methods.struct().components().stream().filter(component -> !isParameter(component)))
+                .toList();
+    }
+
+    /** Returns whether a setter is called. */
+    boolean callsSetters() {
+        return order.stream().anyMatch(this::callsSetter);
+    }
+
+    private boolean callsSetter(String component) {
+        return !isParameter(component) && (mode(component) == Mode.SETTER || mode(component) == Mode.FINAL_SETTER);
+    }
+
+    /** Returns the statements for a class without setters. */
+    CodeBlock plain() {
+        CodeBlock.Builder code = CodeBlock.builder();
+        order.forEach(component -> write(code, component, methods.argument(component)));
+        return code.build();
+    }
+
+    /** Returns the statements that set the fields, and assign a variable whether no setter has changed an earlier one. */
+    CodeBlock checked(String isIntact) {
+        CodeBlock.Builder code = CodeBlock.builder();
+        List<CodeBlock> conditions = new ArrayList<>();
+        for (int i = 0; i < order.size(); i++) {
+            String component = order.get(i);
+            CodeBlock argument = methods.argument(component);
+            if (mode(component).isFinal() || order.stream().skip(i + 1L).noneMatch(this::callsSetter)) {
+                write(code, component, argument);
+                continue;
+            }
+            if (isParameter(component)) {
+                argument = methods.parameter(component);
+            } else if (!argument.equals(methods.parameter(component))) {
+                String copy = methods.locals().argumentOf(component);
+                code.addStatement("$T $N = $L", methods.type(component), copy, argument);
+                argument = CodeBlock.of("$N", copy);
+            }
+            write(code, component, argument);
+            String flag = methods.locals().flagOf(component);
+            CodeBlock hasValue = hasValue(component, argument);
+            code.addStatement("boolean $N = $L", flag, and(presence(component), hasValue));
+            conditions.add(CodeBlock.of("(!$N || $L)", flag, hasValue));
+        }
+        return code.addStatement("$N = $L", isIntact, and(conditions)).build();
+    }
+
+    private CodeBlock hasValue(String component, CodeBlock argument) {
+        if (methods.type(component).isPrimitive() || methods.keepsInitializer(component)) {
+            return CodeBlock.of("$L == $L", methods.value(component), argument);
+        }
+        return MutableValues.isCollection(methods.type(component))
+                ? CodeBlock.of(
+                        "$T.isSame($L, $L, $L)",
+                        VALUES,
+                        methods.value(component),
+                        argument,
+                        methods.parameter(component))
+                : CodeBlock.of("$T.isSame($L, $L)", VALUES, methods.value(component), argument);
+    }
+
+    /** Returns the statements that set the fields through a {@code FieldRestorer}. */
+    CodeBlock restoring(String restorer) {
+        CodeBlock.Builder code = CodeBlock.builder().addStatement("$1T $2N = new $1T()", RESTORER, restorer);
+        for (String component : order) {
+            if (mode(component).isFinal()) {
+                write(code, component, methods.argument(component));
+                continue;
+            }
+            CodeBlock call = CodeBlock.of(
+                    "$N.$L($L, $L,$W() -> $L,$W() -> $L)",
+                    restorer,
+                    isParameter(component) ? "watch" : "set",
+                    methods.parameter(component),
+                    and(notDefault(component)),
+                    expression(component, methods.argument(component)),
+                    methods.value(component));
+            addIf(code, methods.keepsInitializer(component) ? presence(component) : List.of(), call);
+        }
+        return code.addStatement("$N.restore()", restorer).build();
+    }
+
+    /** Returns the statements that reject an instance whose final fields lack their stored values. */
+    CodeBlock verification() {
+        CodeBlock.Builder code = CodeBlock.builder();
+        order.stream()
+                .filter(component -> mode(component).isFinal())
+                .forEach(component -> addIf(
+                        code,
+                        presence(component),
+                        CodeBlock.of(
+                                "$T.requireRestored($L, $L, $L)",
+                                VALUES,
+                                methods.place(component),
+                                methods.value(component),
+                                methods.parameter(component))));
+        return code.build();
+    }
+
+    private void write(CodeBlock.Builder code, String component, CodeBlock argument) {
+        if (!isParameter(component) && mode(component) != Mode.CONSTANT) {
+            boolean isOptional = mode(component).isFinal() || methods.keepsInitializer(component);
+            addIf(code, isOptional ? presence(component) : List.of(), expression(component, argument));
+        }
+    }
+
+    private CodeBlock expression(String component, CodeBlock given) {
+        // Unboxed, so that the call selects the setter with the field's type.
+        CodeBlock argument = methods.keepsInitializer(component)
+                ? CodeBlock.of(
+                        "$L.$LValue()", given, methods.type(component).unbox().withoutAnnotations())
+                : given;
+        Write write = Objects.requireNonNull(access.writes().get(component));
+        return switch (write.mode()) {
+            case SETTER, FINAL_SETTER -> CodeBlock.of("$N.$N($L)", methods.instance(), write.member(), argument);
+            case ASSIGNMENT -> CodeBlock.of("$N.$N = $L", methods.instance(), write.member(), argument);
+            case FILL ->
+                CodeBlock.of(
+                        "$T.fill($L, $L, $L)", VALUES, methods.place(component), methods.value(component), argument);
+            case CONSTANT -> throw new IllegalArgumentException("a constant is not written: " + component);
+        };
+    }
+
+    /** Returns the conditions that the bytes had a value for a field. */
+    private List<CodeBlock> presence(String component) {
+        TypeName type = methods.type(component);
+        return Stream.concat(
+                        type.isPrimitive()
+                                ? Stream.empty()
+                                : Stream.of(CodeBlock.of("$L != null", methods.parameter(component))),
+                        notDefault(component).stream())
+                .toList();
+    }
+
+    /** Returns the condition that a value is not the default of a field that the bytes may lack, if that is not null. */
+    private List<CodeBlock> notDefault(String component) {
+        FieldModel field = methods.struct().field(component);
+        if (field == null) {
+            return List.of(
+                    CodeBlock.of("!$T.EMPTY.equals($L)", RuntimeNames.TAGGED_FIELDS, methods.parameter(component)));
+        }
+        boolean mayBeMissing =
+                field.schema().hasTag() || !field.schema().versions().contains(Versions.from(1));
+        return mayBeMissing && !field.isJavaNullByDefault() && field.required() == null && !Defaults.isStruct(field)
+                ? List.of(CodeBlock.of("($L)", isSet.apply(field, methods.parameter(component))))
+                : List.of();
+    }
+
+    private static void addIf(CodeBlock.Builder code, List<CodeBlock> conditions, CodeBlock statement) {
+        if (conditions.isEmpty()) {
+            code.addStatement(statement);
+        } else {
+            code.beginControlFlow("if ($L)", and(conditions))
+                    .addStatement(statement)
+                    .endControlFlow();
+        }
+    }
+
+    private static CodeBlock and(List<CodeBlock> conditions, CodeBlock last) {
+        return and(Stream.concat(conditions.stream(), Stream.of(last)).toList());
+    }
+
+    private static CodeBlock and(List<CodeBlock> conditions) {
+        return conditions.isEmpty() ? CodeBlock.of("true") : CodeBlock.join(conditions, "$W&& ");
+    }
+
+    private boolean isParameter(String component) {
+        return access.parameters().contains(component);
+    }
+
+    private Mode mode(String component) {
+        return Objects.requireNonNull(access.writes().get(component)).mode();
+    }
+}

@@ -1,0 +1,180 @@
+package dev.wirecord.types;
+
+import static dev.wirecord.types.Codecs.decode;
+import static dev.wirecord.types.Codecs.encode;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.annotation.KafkaField;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Setters that reject null or change other fields. */
+@SuppressWarnings({"wirecord", "NullAway"}) // These classes have no wire lock, and their fields start as null.
+class SettersTest {
+
+    @KafkaEvent
+    static class Copying {
+        List<String> labels;
+        String name = "initial";
+        String note;
+
+        void setLabels(List<String> labels) {
+            this.labels = new ArrayList<>(labels);
+        }
+
+        void setName(String name) {
+            this.name = Objects.requireNonNull(name);
+        }
+
+        void setNote(String note) {
+            if ("x".equals(note)) {
+                throw new IllegalArgumentException("invalid note");
+            }
+            this.note = note == null ? "none" : note;
+        }
+    }
+
+    @Test
+    void ignoresAnExceptionForNullIfTheFieldIsNull() {
+        Copying copy = decode(Copying.class, 1, "00 0261 00 00");
+
+        assertNull(copy.labels);
+        assertEquals(List.of("a", "none"), List.of(copy.name, copy.note));
+    }
+
+    @Test
+    void passesOnAnyOtherException() {
+        assertThrows(NullPointerException.class, () -> decode(Copying.class, 1, "01 00 00 00"));
+        assertThrows(IllegalArgumentException.class, () -> decode(Copying.class, 1, "01 0261 0278 00"));
+    }
+
+    @KafkaEvent
+    static class Audited {
+        String author;
+        List<String> history;
+        byte modifiedAt;
+        String status;
+        String zone;
+
+        void setStatus(String status) {
+            this.status = status;
+            author = "system";
+            history.add(status);
+            modifiedAt = 99;
+        }
+
+        void setZone(String zone) {
+            this.zone = zone;
+            status = "moved";
+        }
+    }
+
+    @KafkaEvent(byName = true)
+    record NamedAudit(Audited value) {}
+
+    @Test
+    void aStoredValueWinsOverALaterSetter() {
+        String hex = "0261 020268 05 0273 027a 00";
+
+        Audited copy = decode(Audited.class, 1, hex);
+        Audited named =
+                decode(NamedAudit.class, 1, encode(new NamedAudit(copy), 1)).value();
+
+        assertEquals(hex.replace(" ", ""), encode(copy, 1));
+        assertEquals(hex.replace(" ", ""), encode(named, 1));
+    }
+
+    @KafkaEvent
+    static class Derived {
+        @KafkaField(tag = 0)
+        byte count;
+
+        String first;
+        List<String> items;
+
+        void setItems(List<String> items) {
+            this.items = items;
+            count = (byte) items.size();
+            first = items.get(0);
+        }
+    }
+
+    @Test
+    void aSetterStillDerivesAFieldWithoutAStoredValue() {
+        Derived copy = decode(Derived.class, 1, "00 020261 00");
+
+        assertEquals(List.of((byte) 1, "a"), List.of(copy.count, copy.first));
+        assertEquals(5, decode(Derived.class, 1, "00 020261 01 000105").count);
+    }
+
+    @KafkaEvent
+    static class Normalizing {
+        final transient List<String> calls = new ArrayList<>();
+        private String amount;
+        private String code;
+        private String unit;
+
+        String getAmount() {
+            return amount + unit.substring(0, 0);
+        }
+
+        void setAmount(String amount) {
+            calls.add("amount");
+            this.amount = amount;
+        }
+
+        String getCode() {
+            return code;
+        }
+
+        void setCode(String code) {
+            calls.add("code");
+            this.code = code.toUpperCase(Locale.ROOT);
+        }
+
+        String getUnit() {
+            return unit;
+        }
+
+        void setUnit(String unit) {
+            calls.add("unit");
+            this.unit = unit;
+        }
+    }
+
+    @Test
+    void eachSetterIsCalledOnceAndKeepsItsOwnEffect() {
+        Normalizing copy = decode(Normalizing.class, 1, "0231 0261 0262 00");
+
+        assertEquals(List.of("amount", "code", "unit"), copy.calls);
+        assertEquals(List.of("1", "A", "b"), List.of(copy.getAmount(), copy.getCode(), copy.getUnit()));
+    }
+
+    @KafkaEvent
+    static class Constructed {
+        final String id;
+        byte modifiedAt;
+        String status;
+
+        Constructed(String id, byte modifiedAt) {
+            this.id = id;
+            this.modifiedAt = modifiedAt;
+        }
+
+        void setStatus(String status) {
+            this.status = status;
+            modifiedAt = 99;
+        }
+    }
+
+    @Test
+    void aConstructorArgumentWinsToo() {
+        assertEquals(5, decode(Constructed.class, 1, "0261 05 0273 00").modifiedAt);
+    }
+}
