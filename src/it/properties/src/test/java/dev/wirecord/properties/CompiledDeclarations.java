@@ -41,16 +41,12 @@ final class CompiledDeclarations {
     }
 
     /** Compiles events with classes, under a new wire lock, without which they would get a warning. */
-    static URLClassLoader compileClasses(List<Declaration> declarations, Path folder) throws IOException {
+    static URLClassLoader compileClasses(List<DeclarationSource> sources, Path folder) throws IOException {
         Path lock = Files.createTempDirectory(folder, "lock").resolve("wire.lock");
-        return compileSources(
-                declarations.stream().map(DeclarationSource::withClasses).toList(),
-                folder,
-                PROVIDER_OPTION,
-                "-Awirecord.lock=" + lock);
+        return compileSources(sources, folder, PROVIDER_OPTION, "-Awirecord.lock=" + lock);
     }
 
-    private static URLClassLoader compileSources(List<DeclarationSource> sources, Path folder, String... options)
+    static URLClassLoader compileSources(List<DeclarationSource> sources, Path folder, String... options)
             throws IOException {
         // javac needs at least one source file.
         List<JavaFileObject> library =

@@ -27,17 +27,26 @@ final class DeclarationSource {
     private final List<Declared> types;
 
     private final boolean hasClasses;
+    private final Identity identity;
 
     DeclarationSource(Declaration declaration) {
-        this(declaration, /* hasClasses= */ false);
+        this(declaration, /* hasClasses= */ false, Identity.POSITION);
     }
 
     /** Returns the source of an event whose structs are classes. Its fields must be in {@link NameOrder}. */
     static DeclarationSource withClasses(Declaration declaration) {
-        return new DeclarationSource(declaration, /* hasClasses= */ true);
+        return new DeclarationSource(declaration, /* hasClasses= */ true, Identity.POSITION);
     }
 
-    private DeclarationSource(Declaration declaration, boolean hasClasses) {
+    /** What identifies the fields and the sealed cases of an event. */
+    enum Identity {
+        POSITION,
+        FIELD_NAME,
+        FIELD_AND_CASE_NAME
+    }
+
+    DeclarationSource(Declaration declaration, boolean hasClasses, Identity identity) {
+        this.identity = identity;
         this.hasClasses = hasClasses;
         this.declaration = declaration;
         this.types = declaration.types();
@@ -113,9 +122,11 @@ final class DeclarationSource {
                 : "public record " + struct.name().simpleName() + "(" + String.join(",", components) + ")";
         for (Declared type : types) {
             if (type instanceof Union union && union.cases().contains(struct)) {
-                return "@KafkaCode(%d) %s%s implements %s"
+                return "%s%s%s implements %s"
                         .formatted(
-                                union.cases().indexOf(struct),
+                                identity == Identity.FIELD_AND_CASE_NAME
+                                        ? ""
+                                        : "@KafkaCode(" + union.cases().indexOf(struct) + ") ",
                                 hasClasses ? "final " : "",
                                 header,
                                 union.name().canonicalName());
@@ -166,7 +177,7 @@ final class DeclarationSource {
                     .collect(Collectors.joining(
                             ", ",
                             "@KafkaEvent(" + versions.replace("versions = \"1\", ", "") + "adapters = {",
-                            "}" + draft + ")\n"));
+                            "}" + draft + (identity == Identity.POSITION ? "" : ", byName = true") + ")\n"));
         }
         return "@KafkaMessage(type = MessageType.%s, versions = \"%s\", flexible = \"%s\"%s)\n"
                 .formatted(

@@ -7,6 +7,7 @@ import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.json.WirecordJson;
 import dev.wirecord.json.internal.SchemaText;
 import dev.wirecord.properties.ClassName.Location;
+import dev.wirecord.properties.DeclarationSource.Identity;
 import dev.wirecord.properties.DeclarationValues.Extra;
 import dev.wirecord.properties.JavaType.Struct;
 import dev.wirecord.testing.RoundTrip;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,7 @@ class DeclarationsTest {
 
     private static final int COMPILATIONS = 4;
     private static final int DECLARATIONS_PER_COMPILATION = 30;
+    private static final int EVENTS_BY_NAME = 20;
     private static final int VALUES_PER_VERSION = 10;
 
     @TempDir
@@ -57,7 +60,8 @@ class DeclarationsTest {
                             .map(NameOrder::of)
                             .toList();
             try (URLClassLoader records = compile(events, each);
-                    URLClassLoader classes = CompiledDeclarations.compileClasses(events, folder)) {
+                    URLClassLoader classes = CompiledDeclarations.compileClasses(
+                            events.stream().map(DeclarationSource::withClasses).toList(), folder)) {
                 for (Declaration event : events) {
                     each.input(
                             "the source", DeclarationSource.withClasses(event).toString());
@@ -66,6 +70,34 @@ class DeclarationsTest {
                     long seed = each.random().nextLong();
                     assertEquals(encodings(event, records, seed), encodings(event, classes, seed));
                     checkCodec(codec, event, new JavaObjects(classes), each.random());
+                }
+            }
+        });
+    }
+
+    @Test
+    void anEventByNameHasTheBytesOfItsTagsAndBoxes() {
+        Cases.check(1, each -> {
+            List<Declaration> events = RandomDeclarations.generateEvents(each.random(), EVENTS_BY_NAME).stream()
+                    .map(ByName::declared)
+                    .toList();
+            List<DeclarationSource> sources = IntStream.range(0, events.size())
+                    .mapToObj(i ->
+                            new DeclarationSource(events.get(i), /* hasClasses= */ i % 2 == 1, Identity.FIELD_NAME))
+                    .toList();
+            each.input("the sources", sources.toString());
+            try (URLClassLoader named = CompiledDeclarations.compileClasses(sources, folder);
+                    URLClassLoader tagged =
+                            compile(events.stream().map(ByName::writtenOut).toList(), each)) {
+                for (int i = 0; i < events.size(); i++) {
+                    Declaration event = events.get(i);
+                    each.input("the source", sources.get(i).toString());
+                    long seed = each.random().nextLong();
+                    assertEquals(encodings(event, tagged, seed), encodings(event, named, seed));
+                    checkCodec(CompiledDeclarations.codec(event, named), event, new JavaObjects(named), each.random());
+                    if (i % 2 == 0) {
+                        checkCompanions(event, new JavaObjects(named), each.random());
+                    }
                 }
             }
         });

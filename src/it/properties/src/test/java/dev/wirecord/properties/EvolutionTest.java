@@ -111,6 +111,12 @@ class EvolutionTest {
         counts.assertAdviceCoverage();
     }
 
+    /** Each field that a writer and a reader both have keeps its value, although copies have no lock. */
+    @Test
+    void eventsByNameSurviveEditsRevertsMergesAndCopies() {
+        Cases.check(1, each -> new NamedHistories(each, folder).check());
+    }
+
     private void checkAdvice(Case each) throws IOException, ReflectiveOperationException {
         String removed = "name9000";
         String added = "name9001";

@@ -56,6 +56,9 @@ final class LockedBuild implements AutoCloseable {
         removeFailed(Compilations.checkLock(prepare(remaining), options()), remaining, errors);
         Compilation compilation;
         do {
+            if (remaining.isEmpty()) {
+                throw new AssertionError("no declaration compiles: " + errors.values());
+            }
             compilation = Compilations.compile(prepare(remaining), options());
         } while (removeFailed(compilation, remaining, errors));
         Path jar = CompiledDeclarations.jar(compilation, folder.resolve(loaders.size() + ".jar"));
@@ -117,7 +120,7 @@ final class LockedBuild implements AutoCloseable {
     }
 
     private void readLock() throws IOException {
-        String[] parts = Files.readString(lock).split("(?m)^(?=[\\w.]+: (?:data|event), )", -1);
+        String[] parts = Files.readString(lock).split("(?m)^(?=[\\w.]+: (?:data|event|event-by-name), )", -1);
         header = parts[0];
         // A message with a draft has two blocks.
         Map<String, String> read = new HashMap<>();
