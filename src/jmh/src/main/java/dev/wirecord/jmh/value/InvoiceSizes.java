@@ -15,7 +15,9 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 enum InvoiceSizes {
     DEFAULTS,
     COMPACT,
-    PROTOBUF;
+    BY_NAME,
+    PROTOBUF,
+    JACKSON;
 
     private static final int BATCHES = 10;
     private static final int BATCH_RECORDS = 100;
@@ -24,7 +26,9 @@ enum InvoiceSizes {
         return switch (this) {
             case DEFAULTS -> InvoiceIssuedCodec.INSTANCE.encodeWithVersion(invoice, 1);
             case COMPACT -> CompactInvoiceCodec.INSTANCE.encodeWithVersion(CompactInvoice.of(invoice), 1);
+            case BY_NAME -> NamedInvoiceCodec.INSTANCE.encodeWithVersion(NamedInvoice.of(invoice), 1);
             case PROTOBUF -> toProtobuf(invoice).toByteArray();
+            case JACKSON -> JacksonFormats.write(invoice);
         };
     }
 
@@ -51,7 +55,7 @@ enum InvoiceSizes {
         return Math.round((double) total / (BATCHES * BATCH_RECORDS));
     }
 
-    private static Proto.InvoiceIssued toProtobuf(InvoiceIssued invoice) {
+    static Proto.InvoiceIssued toProtobuf(InvoiceIssued invoice) {
         Proto.InvoiceIssued.Builder builder = Proto.InvoiceIssued.newBuilder()
                 .setId(bytes(invoice.id()))
                 .setNumber(invoice.number())
