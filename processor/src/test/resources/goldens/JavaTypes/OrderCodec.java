@@ -145,8 +145,7 @@ public final class OrderCodec extends MessageCodec<Order> {
         boolean hasPayment = wirePayment != null;
         at = out.putUnsignedVarint(at, hasPayment ? 1 : 0);
         if (hasPayment) {
-            int start = out.beginTaggedField(at, 1);
-            at = start;
+            int start = at = out.beginTaggedField(at, 1);
             at = out.putTaggedStructMarker(at, true);
             at = writePaymentVersions0To1(out, at, wirePayment);
             at = out.endTaggedField(start, at);

@@ -115,14 +115,12 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         boolean hasHosts = version >= 3 && message.hosts() != null;
         at = out.putUnsignedVarint(at, (hasRackId ? 1 : 0) + (hasHosts ? 1 : 0));
         if (hasRackId) {
-            int start = out.beginTaggedField(at, 0);
-            at = start;
+            int start = at = out.beginTaggedField(at, 0);
             at = out.putCompactString(at, message.rackId());
             at = out.endTaggedField(start, at);
         }
         if (hasHosts) {
-            int start = out.beginTaggedField(at, 1);
-            at = start;
+            int start = at = out.beginTaggedField(at, 1);
             at = ArrayWriter.putCompactStringList(out, at, message.hosts());
             at = out.endTaggedField(start, at);
         }

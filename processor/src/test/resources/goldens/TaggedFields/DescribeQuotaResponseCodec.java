@@ -145,58 +145,46 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
                 + (hasLimit ? 1 : 0) + (hasTopics ? 1 : 0) + (hasLeader ? 1 : 0)
                 + (hasOrigin ? 1 : 0) + (hasHistory ? 1 : 0) + (hasId ? 1 : 0) + (hasLate ? 1 : 0));
         if (hasMessage) {
-            int start = out.beginTaggedField(at, 0);
-            at = start;
+            int start = at = out.beginTaggedField(at, 0);
             at = out.putCompactNullableString(at, message.message());
             at = out.endTaggedField(start, at);
         }
         if (hasExceeded) {
-            int start = out.beginTaggedField(at, 1);
-            at = start;
+            at = out.putTag(at, 1, 1);
             at = out.putBoolean(at, message.exceeded());
-            at = out.endTaggedField(start, at);
         }
         if (hasLimit) {
-            int start = out.beginTaggedField(at, 2);
-            at = start;
+            at = out.putTag(at, 2, 8);
             at = out.putInt64(at, message.limit());
-            at = out.endTaggedField(start, at);
         }
         if (hasTopics) {
-            int start = out.beginTaggedField(at, 3);
-            at = start;
+            int start = at = out.beginTaggedField(at, 3);
             at = ArrayWriter.putCompactStringList(out, at, message.topics());
             at = out.endTaggedField(start, at);
         }
         if (hasLeader) {
-            int start = out.beginTaggedField(at, 4);
-            at = start;
+            int start = at = out.beginTaggedField(at, 4);
             at = out.putTaggedStructMarker(at, true);
             at = writeBrokerVersions1To2(out, at, message.leader());
             at = out.endTaggedField(start, at);
         }
         if (hasOrigin) {
-            int start = out.beginTaggedField(at, 5);
-            at = start;
+            int start = at = out.beginTaggedField(at, 5);
             at = writeBrokerVersions1To2(out, at, message.origin());
             at = out.endTaggedField(start, at);
         }
         if (hasHistory) {
-            int start = out.beginTaggedField(at, 6);
-            at = start;
+            int start = at = out.beginTaggedField(at, 6);
             at = out.putCompactLength(at, ArrayWriter.length(message.history()));
             at = ArrayWriter.putInt32Array(out, at, message.history());
             at = out.endTaggedField(start, at);
         }
         if (hasId) {
-            int start = out.beginTaggedField(at, 7);
-            at = start;
+            at = out.putTag(at, 7, 16);
             at = out.putUuid(at, message.id());
-            at = out.endTaggedField(start, at);
         }
         if (hasLate) {
-            int start = out.beginTaggedField(at, 8);
-            at = start;
+            int start = at = out.beginTaggedField(at, 8);
             at = out.putCompactString(at, message.late());
             at = out.endTaggedField(start, at);
         }
@@ -273,8 +261,7 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         boolean hasRack = !"".equals(broker.rack());
         at = out.putUnsignedVarint(at, hasRack ? 1 : 0);
         if (hasRack) {
-            int start = out.beginTaggedField(at, 0);
-            at = start;
+            int start = at = out.beginTaggedField(at, 0);
             at = out.putCompactString(at, broker.rack());
             at = out.endTaggedField(start, at);
         }

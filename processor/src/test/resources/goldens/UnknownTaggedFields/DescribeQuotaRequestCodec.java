@@ -102,10 +102,8 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         at = out.putUnsignedVarint(at, (hasDeadline ? 1 : 0)
                 + emptyIfNull(message.unknown()).size());
         if (hasDeadline) {
-            int start = out.beginTaggedField(at, 0);
-            at = start;
+            at = out.putTag(at, 0, 8);
             at = out.putInt64(at, message.deadline());
-            at = out.endTaggedField(start, at);
         }
         return emptyIfNull(message.unknown()).put(out, at, 1);
     }

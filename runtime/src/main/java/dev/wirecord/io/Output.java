@@ -512,10 +512,27 @@ public abstract sealed class Output permits ByteWriter {
     public final int beginTaggedField(int at, int tag) {
         // One byte suffices for most fields; a larger size shifts the field, which costs less than sizing it first.
         if (tag >= 0x80) {
-            return putInt8(putUnsignedVarint(at, tag), (byte) 0);
+            return putTag(at, tag, 0);
         }
         requireRoom(at, 2);
         return setInt8(at, (byte) tag) + 1;
+    }
+
+    /**
+     * Writes the tag and the size of a tagged field whose size is known, and returns the index of its value. With constant
+     * arguments, the JIT reduces this to one store.
+     *
+     * @param size from 0 to 127
+     */
+    public final int putTag(int at, int tag, int size) {
+        if (tag >>> 7 == 0) {
+            return putInt16(at, (short) (tag << 8 | size));
+        }
+        if (tag >>> 14 == 0 || tag >>> 21 != 0) {
+            return putInt8(putUnsignedVarint(at, tag), (byte) size);
+        }
+        // Three bytes, like every tag that is derived from a name.
+        return putInt32(at, 0x80800000 | tag << 24 | (tag << 9 & 0x7f0000) | (tag >>> 6 & 0x7f00) | size);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.StructOptional;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.FieldSchema;
@@ -10,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * Emits the code that writes a struct's tag section (KIP-482): the number of fields, then the known ones that do not hold
@@ -132,7 +134,8 @@ final class TaggedWriteEmitter {
     }
 
     private CodeBlock isWritten(FieldModel field) {
-        if (hasNanDefault(field)) {
+        if (hasNanDefault(field)
+                || (field.required() != null && field.declared().isPrimitive())) {
             return CodeBlock.of("true");
         }
         return accessors
@@ -161,14 +164,50 @@ final class TaggedWriteEmitter {
                 .filter(code -> !code.isEmpty())
                 .findFirst()
                 .orElse(null);
-        if (payload != null) {
-            body.begin("if ($N)", MethodNames.flag(field));
-            body.statement(
-                    "int start = out.beginTaggedField(at, $L)", field.schema().tag());
-            body.statement("at = start");
+        if (payload == null) {
+            return;
+        }
+        int tag = field.schema().tag();
+        OptionalInt size = fixedSize(field);
+        body.begin("if ($N)", MethodNames.flag(field));
+        if (size.isPresent()) {
+            body.statement("at = out.putTag(at, $L, $L)", tag, size.getAsInt());
+            body.add(payload);
+        } else {
+            body.statement("int start = at = out.beginTaggedField(at, $L)", tag);
             body.add(payload);
             body.statement("at = out.endTaggedField(start, at)");
-            body.end();
         }
+        body.end();
+    }
+
+    /**
+     * Returns the size of a value that always has the same one. A value that may be rejected has none, because the runtime
+     * finds the failed field by its missing size.
+     */
+    private static OptionalInt fixedSize(FieldModel field) {
+        if (field.struct() == null) {
+            return isPlainNumber(field) ? OptionalInt.of(field.scalar().size()) : OptionalInt.empty();
+        }
+        StructModel struct = field.struct();
+        boolean isFixed = !field.isArray()
+                && struct.isScalar()
+                && field.schema().isNullByDefault()
+                && struct.fields().stream().allMatch(TaggedWriteEmitter::isPlainNumber)
+                && !(struct.direct() instanceof StructOptional optional
+                        && optional.convertedByRuntime().isPresent());
+        // The marker of a present struct, its fields, and its empty tag section.
+        return isFixed
+                ? OptionalInt.of(1
+                        + struct.fields().stream()
+                                .mapToInt(member -> member.scalar().size())
+                                .sum()
+                        + 1)
+                : OptionalInt.empty();
+    }
+
+    private static boolean isPlainNumber(FieldModel field) {
+        ScalarType scalar = field.scalar();
+        return !field.isArray() && scalar.isFixedSize() && scalar != ScalarType.UINT16 && scalar != ScalarType.UINT32;
     }
 }
