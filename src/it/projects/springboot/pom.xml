@@ -14,7 +14,7 @@
   <groupId>org.example</groupId>
   <artifactId>springboot</artifactId>
   <version>1.0</version>
-  <description>Two Spring Boot applications: org.example has a listener whose tests share one context and one mock broker, and its fault sweep; com.example moves from JSON to Wirecord.</description>
+  <description>Two Spring Boot applications: org.example has a listener whose tests share one context and one mock broker, and its fault sweep; com.example moves from JSON to Wirecord. In net.example, a consumer has a smaller copy of a Lombok event.</description>
 
   <dependencies>
     <dependency>
@@ -24,6 +24,12 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-jackson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.projectlombok</groupId>
+      <artifactId>lombok</artifactId>
+      <version>@lombok.version@</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -69,6 +75,11 @@
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>
               <version>@project.version@</version>
+            </path>
+            <path>
+              <groupId>org.projectlombok</groupId>
+              <artifactId>lombok</artifactId>
+              <version>@lombok.version@</version>
             </path>
           </annotationProcessorPaths>
           <compilerArgs>

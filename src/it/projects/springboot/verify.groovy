@@ -23,3 +23,9 @@ def event = new File(basedir, 'src/main/java/com/example/OrderEvent.java').text
 assert event.replaceAll(/\s/, '').endsWith(blocks('java')[0].replaceAll(/\s/, ''))
 assert blocks('properties') == ['read', 'fallback', 'write']
         .collect { new File(basedir, "src/main/resources/billing-${it}.properties").text }
+
+// Chapter 4 shows the Lombok event of which a consumer has a smaller copy.
+assert new File(basedir, 'target/surefire-reports/TEST-net.example.SmallerCopyTest.xml').text.contains('tests="2"')
+def events = new File(basedir, '../../../../site/guide/04-store-events.md').text
+def listing = events.split('## Use a class that you already have')[1].split('```java\n')[1].split('```')[0]
+assert new File(basedir, 'src/main/java/net/example/orders/OrderPlaced.java').text.endsWith(listing)

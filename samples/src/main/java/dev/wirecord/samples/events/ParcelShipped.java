@@ -5,5 +5,5 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** A parcel has left the warehouse. Any reference can be null; {@code @Nullable} is only for nullness checkers. */
-@KafkaEvent
+@KafkaEvent(byName = true)
 public record ParcelShipped(Long orderId, @Nullable String carrier, int items, Instant at) {}

@@ -3,5 +3,5 @@ package com.example;
 import dev.wirecord.annotation.KafkaEvent;
 import java.util.UUID;
 
-@KafkaEvent
+@KafkaEvent(byName = true)
 public record Invoice(UUID id, String text) {}

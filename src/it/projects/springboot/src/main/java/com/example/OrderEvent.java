@@ -1,6 +1,5 @@
 package com.example;
 
-import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.type.TaggedFields;
@@ -9,12 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-@KafkaEvent
+@KafkaEvent(byName = true)
 public sealed interface OrderEvent {
-    @KafkaCode(0)
     record Placed(UUID id, Status status, List<String> items, BigDecimal total, Instant at) implements OrderEvent {}
 
-    @KafkaCode(1)
     record Cancelled(UUID id, String reason) implements OrderEvent {}
 
     @KafkaUnknown

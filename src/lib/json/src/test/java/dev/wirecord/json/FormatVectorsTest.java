@@ -109,7 +109,8 @@ class FormatVectorsTest {
             @KafkaField(absent = "-1") OptionalInt epoch,
             @KafkaField(nullable = "0+") @Nullable Point home,
 
-            @KafkaField(tag = 0, versions = "1+", nullable = "1+") @Nullable Point away) {}
+            @KafkaField(tag = 0, versions = "1+", nullable = "1+") @Nullable
+            Point away) {}
 
     @KafkaEvent
     record Sorted(
@@ -165,6 +166,16 @@ class FormatVectorsTest {
         TaggedFields unknown = TaggedFields.EMPTY;
     }
 
+    @KafkaEvent(byName = true)
+    record Parcel(String orderId, int count, Long weight, List<Point> stops, Delivery delivery, TaggedFields unknown) {}
+
+    sealed interface Delivery {
+        record Pickup(String store) implements Delivery {}
+
+        @KafkaUnknown
+        record Other(TaggedFields fields) implements Delivery {}
+    }
+
     private static final List<MessageCodec<?>> CODECS = List.of(
             FormatVectorsTest_StoredScalarsCodec.INSTANCE,
             FormatVectorsTest_StoredTimesCodec.INSTANCE,
@@ -172,7 +183,8 @@ class FormatVectorsTest {
             FormatVectorsTest_SortedCodec.INSTANCE,
             FormatVectorsTest_PurchaseCodec.INSTANCE,
             FormatVectorsTest_PaymentCodec.INSTANCE,
-            FormatVectorsTest_AccountCodec.INSTANCE);
+            FormatVectorsTest_AccountCodec.INSTANCE,
+            FormatVectorsTest_ParcelCodec.INSTANCE);
 
     @Test
     void theSchemasAreThoseOfTheCodecs() throws IOException {
@@ -215,6 +227,14 @@ class FormatVectorsTest {
         assertEquals(json, tool.toJson(stored), line);
         assertEquals(written, HEX.formatHex(tool.fromJson(json, range)), line);
         assertEquals(written, HEX.formatHex(codec.encodeWithVersion(value, version)), line);
+    }
+
+    @Test
+    void thePageDerivesTheTagsOfTheSchemas() throws IOException {
+        int tag =
+                FormatVectorsTest_ParcelCodec.INSTANCE.schema().fields().get(0).tag();
+
+        assertTrue(Page.read("reference/format.md").text().contains(" | " + tag + " | `95a122` |"));
     }
 
     @Test
