@@ -101,6 +101,19 @@ class LinesTest {
         assertArrayEquals(stored, parse(print(record(null, stored))).value());
     }
 
+    @KafkaEvent(byName = true)
+    record Visit(@Nullable String page, int count, @Nullable Long user) {}
+
+    @Test
+    void anEventByNameOmitsItsNulls() throws IOException {
+        configs.put("value.schema.file", export(Visit.class));
+        byte[] stored = LinesTest_VisitCodec.INSTANCE.encodeWithVersion(new Visit("home", 0, null), 1);
+        String line = json("{'_version':1,'page':'home','count':0}");
+
+        assertEquals(line, print(record(null, stored)));
+        assertArrayEquals(stored, parse(line).value());
+    }
+
     @Test
     void keepsTheTaggedFieldsOfANewerGeneration() {
         byte[] newer = HexFormat.of().parseHex("0000" + "0261" + "000000000100" + "01" + "010502abcd");

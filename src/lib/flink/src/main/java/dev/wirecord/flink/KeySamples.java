@@ -1,11 +1,14 @@
 package dev.wirecord.flink;
 
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.explain.ValueReader;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.apache.flink.core.memory.DataInputView;
 import org.apache.flink.core.memory.DataOutputView;
 
@@ -58,6 +61,24 @@ final class KeySamples {
         return samples.stream().anyMatch(sample -> {
             try {
                 return hashOf(codec, sample.bytes()) != sample.hash();
+            } catch (RuntimeException | AssertionError rejectedByAStricterConstructor) {
+                return false;
+            }
+        });
+    }
+
+    /** Returns whether the codec adds a tag to a sample that it rewrites, as for a new primitive of an event by name. */
+    <T> boolean gainTagsIn(MessageCodec<T> codec, SortedMap<String, String> storedLayout) {
+        return samples.stream().anyMatch(sample -> {
+            try {
+                int version = ByteBuffer.wrap(sample.bytes()).getShort();
+                byte[] rewritten = codec.at(version)
+                        .encode(codec.decodeWithVersion(sample.bytes().clone()));
+                return WireLayout.hasNewTag(
+                        codec.schema(),
+                        version,
+                        ValueReader.read(codec.schema(), version, ByteBuffer.wrap(rewritten)),
+                        storedLayout);
             } catch (RuntimeException | AssertionError rejectedByAStricterConstructor) {
                 return false;
             }

@@ -1,5 +1,6 @@
 package dev.wirecord.flink;
 
+import dev.wirecord.explain.FieldValues;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.Placeholders;
@@ -12,12 +13,14 @@ import dev.wirecord.schema.Versions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the bytes of a message's versions, to tell whether another generation can read them. Paths have positions and
@@ -80,6 +83,38 @@ final class WireLayout {
             }
         });
         return learned;
+    }
+
+    /** Returns whether a value has a tagged field that the stored layout lacks. */
+    static boolean hasNewTag(MessageSchema schema, int version, FieldValues value, SortedMap<String, String> stored) {
+        return hasNewTag("version " + version, schema.body(), version, value, stored);
+    }
+
+    private static boolean hasNewTag(
+            String path,
+            StructSchema struct,
+            int messageVersion,
+            @Nullable Object value,
+            SortedMap<String, String> stored) {
+        if (value instanceof List<?> elements) {
+            return elements.stream().anyMatch(element -> hasNewTag(path, struct, messageVersion, element, stored));
+        }
+        if (!(value instanceof FieldValues fields)) {
+            return false;
+        }
+        int version = Math.min(messageVersion, struct.versions().highest());
+        int position = 0;
+        for (FieldSchema field : struct.fields()) {
+            String fieldPath =
+                    field.isPositional(version) ? path + " field " + position++ : path + " tag " + field.tag();
+            Object member = fields.has(field.name()) ? fields.get(field.name()) : null;
+            StructSchema nested = field.struct();
+            if ((member != null && field.isTagged(version) && !stored.containsKey(fieldPath + " type"))
+                    || (nested != null && hasNewTag(fieldPath, nested, version, member, stored))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean hasCode(String placeholderPath, String code) {

@@ -165,7 +165,9 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
         }
         // Otherwise equal values would get other bytes, or the next snapshot would not list all versions in the state.
         boolean keepsBytes = versions.lowest() == old.versions.lowest() && versions.contains(old.versions);
-        if (!keepsBytes) {
+        // The heap backend finds a key by equals, and the others by its bytes.
+        boolean comparesBytes = !(isKey && KeyHash.isRestoringHeap());
+        if (!keepsBytes || (comparesBytes && old.samples.gainTagsIn(codec, old.layout))) {
             return TypeSerializerSchemaCompatibility.compatibleAfterMigration();
         }
         return isKey ? resolveLearnedCodes(old, codec) : TypeSerializerSchemaCompatibility.compatibleAsIs();

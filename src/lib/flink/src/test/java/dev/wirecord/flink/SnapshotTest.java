@@ -33,6 +33,7 @@ class SnapshotTest {
     private static final String V0 =
             "@KafkaMessage(type = MessageType.DATA, versions = \"0\", flexible = \"0+\") public record ";
     private static final String V1 = V0.replace("\"0\"", "\"0-1\"");
+    private static final String BY_NAME = "@KafkaEvent(byName = true) public record ";
     private static final String NEW_FIELD = "@KafkaField(versions = \"1+\") int added";
     private static final String STRICT =
             "{ public Strict { if (!id.equals(\"only\")) throw new IllegalArgumentException(); } }";
@@ -67,6 +68,8 @@ class SnapshotTest {
                 V0 + "Reused(E status) { public enum E { @KafkaCode(0) A, @KafkaUnknown X } }",
                 DEEP_ENUM,
                 ARRAY,
+                BY_NAME + "Named(String id, int count, String note) {}",
+                BY_NAME + "Filled(List<Line> lines) { public record Line(String sku) {} }",
                 V0 + "Before(String id) {}",
                 V0 + "Deleted(String id) {}");
         next = Generation.compile(
@@ -93,6 +96,8 @@ class SnapshotTest {
                 V0 + "Reused(OpenEnum<E> status) { public enum E { @KafkaCode(0) A, @KafkaCode(-128) B } }",
                 DEEP_ENUM,
                 ARRAY,
+                BY_NAME + "Named(Integer count, List<String> added, String id) {}",
+                BY_NAME + "Filled(List<Line> lines) { public record Line(String sku, int count) {} }",
                 V0.replace("type =", "name = \"Before\", type =") + "After(String id) {}");
     }
 
@@ -141,6 +146,22 @@ class SnapshotTest {
         for (String name : List.of("Order", "Key", "Outer", "Tagged", "Closed", "Open", "Union")) {
             assertTrue(asState(of(first, name), next, of(next, name)).isCompatibleAsIs(), name);
         }
+    }
+
+    @Test
+    void anEditedEventByNameIsRestored() throws Exception {
+        String stored = write(of(first, "Named"), first.create("Named", "a", 2, "gift"));
+
+        assertTrue(asState(of(first, "Named"), next, of(next, "Named")).isCompatibleAsIs());
+        assertEquals(
+                next.create("Named", 2, null, "a"),
+                read(load(bytesOf(of(first, "Named")), next).restoreSerializer(), stored));
+    }
+
+    @Test
+    void aNewPrimitiveByNameChangesTheBytesOfStoredValues() throws Exception {
+        assertTrue(asState(of(first, "Filled"), next, of(next, "Filled")).isCompatibleAfterMigration());
+        assertTrue(asState(of(next, "Filled"), next, of(next, "Filled")).isCompatibleAsIs());
     }
 
     @Test
