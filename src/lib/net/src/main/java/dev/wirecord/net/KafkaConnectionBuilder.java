@@ -118,9 +118,12 @@ public final class KafkaConnectionBuilder {
      * KafkaConnection.to("kafka.example.com:9093").tls(context).sasl(SaslLogin.scramSha512("alice", password)).open();
      * }</pre>
      *
-     * <p>If sessions expire, one request is in flight, plus one for each request timeout that fits into the rest of the
-     * session. When Produce requests with {@code acks=0} fill this limit, the connection sends ApiVersions to learn
-     * that the broker has read them.
+     * <p>Calls of custom APIs stay concurrent, and new ones wait only during the re-authentication. That requires a session
+     * lifetime of more than the {@link #requestTimeout} plus one second; a shorter session allows one request at a time.
+     *
+     * <p>Of Kafka's own APIs, which a broker handles one at a time and can throttle, one request is in flight, plus one for each
+     * request timeout that fits into the rest of the session. When Produce requests with {@code acks=0} fill this limit, the
+     * connection sends ApiVersions to learn that the broker has read them.
      *
      * <p>A token supplier or {@code SaslClient} runs on the thread that calls {@link #open}, and later on the
      * connection's writer thread. The connect timeout does not interrupt it.

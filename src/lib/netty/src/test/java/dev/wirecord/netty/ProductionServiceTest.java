@@ -14,6 +14,7 @@ import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaServer;
@@ -47,6 +48,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,6 +130,49 @@ class ProductionServiceTest extends SocketFixture {
                 assertEquals(id, get(calls.get(id)).id());
             }
             assertEquals(List.of(), server.exchanges().all());
+        }
+    }
+
+    private KafkaServerBuilder withSessions(Duration lifetime) {
+        return service(request -> request.id() < 0 ? completedFuture(true) : gate)
+                .filterTimeout(LONG)
+                .sasl(SaslUsers.of(Map.of("till", "secret")))
+                .sessionLifetime(lifetime);
+    }
+
+    @Test
+    void aSessionLifetimeKeepsCallsConcurrent() throws Exception {
+        try (KafkaServer server = withSessions(Duration.ofMinutes(5)).start();
+                KafkaConnection client = KafkaConnection.to(server.address())
+                        .sasl(SaslLogin.plain("till", "secret"))
+                        .open()) {
+            List<CompletableFuture<JobResponse>> calls = send(client, 200);
+            await("200 running handlers", () -> handled.size() == 200);
+            gate.complete(true);
+            assertEquals(199, get(calls.get(199)).id());
+        }
+    }
+
+    @Test
+    void aSessionIsRenewedEarlyIfConcurrentCallsCouldOutlastIt() throws Exception {
+        Duration timeout = Duration.ofMinutes(5);
+        AtomicInteger handshakes = new AtomicInteger();
+        try (KafkaServer server = withSessions(timeout.plusMillis(1500))
+                        .metrics(each -> handshakes.addAndGet(each.apiKey() == ApiKeys.SASL_HANDSHAKE ? 1 : 0))
+                        .start();
+                KafkaConnection client = KafkaConnection.to(server.address())
+                        .requestTimeout(timeout)
+                        .sasl(SaslLogin.plain("till", "secret"))
+                        .open()) {
+            await("a re-authentication", () -> {
+                Stream.generate(() -> client.send(new JobRequest(-1, "")))
+                        .limit(20)
+                        .toList()
+                        .forEach(CompletableFuture::join);
+                return handshakes.get() > 1;
+            });
+            assertEquals(
+                    KafkaError.NONE, get(client.send(new JobRequest(-1, ""))).error());
         }
     }
 

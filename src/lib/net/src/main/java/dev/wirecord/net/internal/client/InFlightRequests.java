@@ -3,6 +3,7 @@ package dev.wirecord.net.internal.client;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.transport.CloseNotice;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Endpoint;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -49,8 +51,9 @@ public final class InFlightRequests {
 
     /** Holds queued requests back. */
     interface WriteGate {
-        /** Waits until requests may be written, and returns how many. Runs on the writer thread, and may call {@link #sendFirst}. */
-        int awaitCapacity(UnconfirmedRequests unconfirmed, TimeoutClock clock) throws IOException, InterruptedException;
+        /** Waits until some of the queued requests may be written, and returns how many. Runs on the writer thread, and may call {@link #sendFirst}. */
+        int awaitCapacity(List<Exchange> queued, UnconfirmedRequests unconfirmed, TimeoutClock clock)
+                throws IOException, InterruptedException;
     }
 
     private final ClientConfig config;
@@ -81,12 +84,14 @@ public final class InFlightRequests {
     private volatile @Nullable WriteGate gate;
 
     /** Only maintained while there is a gate. */
-    private final UnconfirmedRequests unconfirmed = new UnconfirmedRequests();
+    private final UnconfirmedRequests unconfirmed;
 
     private InFlightRequests(ClientConfig config, Transport transport) throws IOException {
         this.config = config;
         this.broker = config.broker();
         this.transport = transport;
+        this.unconfirmed =
+                new UnconfirmedRequests(config.sasl() == null ? Set.of() : Catalog.customApis(config.registry()));
         this.errors = new ConnectionErrors(broker, config.tls() != null);
         this.out = new BufferedOutputStream(transport.out(), WRITE_BUFFER_BYTES);
     }
@@ -209,7 +214,7 @@ public final class InFlightRequests {
                 WriteGate current = gate;
                 int count = next.size() - written;
                 if (current != null) {
-                    count = Math.min(count, current.awaitCapacity(unconfirmed, clock));
+                    count = current.awaitCapacity(next.subList(written, next.size()), unconfirmed, clock);
                 }
                 write(next.subList(written, written + count));
                 written += count;

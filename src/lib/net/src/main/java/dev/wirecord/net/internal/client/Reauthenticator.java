@@ -1,6 +1,7 @@
 package dev.wirecord.net.internal.client;
 
 import dev.wirecord.codec.ApiVersionRange;
+import dev.wirecord.conversation.Exchange;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
@@ -17,6 +18,9 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A broker reads one request at a time, and closes the connection if it reads anything but SaslHandshake after the expiry.
  * So a request is written only if the session will outlast all requests before it. Runs on the writer thread.
+ *
+ * <p>Calls of custom APIs need one request timeout together, because it runs for all of them at once. Each of Kafka's requests
+ * gets its own, because quotas and acks=0 can make a backlog of them take longer than any timeout.
  */
 public final class Reauthenticator implements InFlightRequests.WriteGate {
 
@@ -61,19 +65,22 @@ public final class Reauthenticator implements InFlightRequests.WriteGate {
     }
 
     @Override
-    public int awaitCapacity(UnconfirmedRequests unconfirmed, TimeoutClock clock)
+    public int awaitCapacity(List<Exchange> queued, UnconfirmedRequests unconfirmed, TimeoutClock clock)
             throws IOException, InterruptedException {
+        boolean isDue = false;
         while (true) {
             // Read before the clock, which then has the throttle time of every confirmed request.
-            int count = unconfirmed.size();
-            int window = window(clock);
-            if (count < window) {
-                return window - count;
+            UnconfirmedRequests.Counts counts = unconfirmed.counts();
+            long left = session.lifetimeNanos() - (System.nanoTime() - session.start()) - clock.remainingPause();
+            isDue |= left <= margin() || (counts.custom() > 0 && needsNewSessionForConcurrency(left));
+            int capacity = isDue ? 0 : capacity(queued, unconfirmed, counts, left, clock.longestPause());
+            if (capacity > 0) {
+                return capacity;
             }
-            if (unconfirmed.awaitFewerThan(count)) {
+            if (unconfirmed.awaitFewerThan(counts.total())) {
                 continue;
             }
-            if (window == 0) {
+            if (isDue) {
                 reauthenticate(clock);
                 // Guarantees progress, however short the new session is.
                 return 1;
@@ -83,15 +90,36 @@ public final class Reauthenticator implements InFlightRequests.WriteGate {
         }
     }
 
-    /** Returns how many requests may be unconfirmed if each takes as long as it can, or 0 if re-authentication is due. */
-    private int window(TimeoutClock clock) {
+    private long margin() {
         long lifetime = session.lifetimeNanos();
-        long left = lifetime - (System.nanoTime() - session.start()) - clock.remainingPause();
-        long margin = Math.max((long) (MARGIN * lifetime), Math.min(MIN_MARGIN_NANOS, lifetime / 2));
-        if (left <= margin) {
-            return 0;
+        return Math.max((long) (MARGIN * lifetime), Math.min(MIN_MARGIN_NANOS, lifetime / 2));
+    }
+
+    /** Returns whether the calls in flight could outlast this session, but not a new one. */
+    private boolean needsNewSessionForConcurrency(long left) {
+        long timeout = requestTimeout.toNanos();
+        return left < timeout && session.lifetimeNanos() - ClientAuthenticator.MIN_INTERVAL_NANOS > timeout;
+    }
+
+    /** Returns how many queued requests the broker will read in the time left, even if each takes as long as it can. */
+    private int capacity(
+            List<Exchange> queued,
+            UnconfirmedRequests unconfirmed,
+            UnconfirmedRequests.Counts counts,
+            long left,
+            long throttleNanos) {
+        int total = counts.total();
+        int custom = counts.custom();
+        for (Exchange next : queued) {
+            int timeouts = total - custom + Math.min(custom, 1);
+            if (total > MAX_WINDOW
+                    || (double) timeouts * requestTimeout.toNanos() + (double) total * throttleNanos > left) {
+                break;
+            }
+            total++;
+            custom += unconfirmed.isCustom(next) ? 1 : 0;
         }
-        return 1 + (int) Math.min(left / (requestTimeout.toNanos() + clock.longestPause()), MAX_WINDOW);
+        return total - counts.total();
     }
 
     /** Sends ApiVersions v0, which every broker responds to. */
