@@ -33,7 +33,7 @@ import javax.net.ssl.SSLEngine;
  */
 public final class Gateway implements AutoCloseable {
 
-    /** Leads from a port of the gateway to a broker. Port 0 picks a free one. */
+    /** Leads from a port of the gateway to a broker, whose host name is resolved for each connection. Port 0 picks a free one. */
     public record Route(int port, int brokerId, InetSocketAddress broker) {}
 
     /** Four times a producer's default {@code max.request.size}. The decoder's default of 100 MiB is too much for a small heap. */
@@ -65,16 +65,17 @@ public final class Gateway implements AutoCloseable {
                 throw new IllegalArgumentException("routes must have an entry for each broker, but was empty");
             }
             FilterChain chain = withOwnFilters(filters);
+            List<Bootstrap> brokers = new ArrayList<>();
             for (Route route : routes) {
+                Bootstrap broker = bootstrapFor(route.broker());
+                brokers.add(broker);
                 int port = listen(
-                        route.port(), KafkaFilterHandler.builder(chain).brokerId(route.brokerId()), route::broker);
+                        route.port(), KafkaFilterHandler.builder(chain).brokerId(route.brokerId()), () -> broker);
                 portsByBrokerId.put(route.brokerId(), port);
             }
             // Round robin, so that a client's next attempt gets past a broker that is down.
             AtomicInteger turn = new AtomicInteger();
-            Supplier<InetSocketAddress> anyBroker =
-                    () -> routes.get(Math.floorMod(turn.getAndIncrement(), routes.size()))
-                            .broker();
+            Supplier<Bootstrap> anyBroker = () -> brokers.get(Math.floorMod(turn.getAndIncrement(), brokers.size()));
             this.bootstrapPort = listen(bootstrap.getPort(), KafkaFilterHandler.builder(chain), anyBroker);
         } catch (Exception e) { // Netty throws BindException without declaring it
             close();
@@ -111,7 +112,7 @@ public final class Gateway implements AutoCloseable {
         return broker.at(host, port);
     }
 
-    private int listen(int port, KafkaFilterHandler.Builder filters, Supplier<InetSocketAddress> broker) {
+    private int listen(int port, KafkaFilterHandler.Builder filters, Supplier<Bootstrap> broker) {
         Channel server = new ServerBootstrap()
                 .group(threads)
                 .channel(NioServerSocketChannel.class)
@@ -132,8 +133,15 @@ public final class Gateway implements AutoCloseable {
         return ((InetSocketAddress) server.localAddress()).getPort();
     }
 
-    private static KafkaRelay newRelay(InetSocketAddress broker) {
-        return new KafkaRelay(new Bootstrap().remoteAddress(broker).handler(new KafkaFrameDecoder(RESPONSE_LIMITS)));
+    /** Keeps only the host name, because a broker's IP address can change, as at every restart on Kubernetes. */
+    private static Bootstrap bootstrapFor(InetSocketAddress broker) {
+        return new Bootstrap()
+                .remoteAddress(broker.getHostString(), broker.getPort())
+                .resolver(new BrokerResolver());
+    }
+
+    private static KafkaRelay newRelay(Bootstrap broker) {
+        return new KafkaRelay(broker.clone().handler(new KafkaFrameDecoder(RESPONSE_LIMITS)));
     }
 
     private SslHandler newSslHandler() {

@@ -21,7 +21,7 @@ record MainProcess(Process process, String bootstrapServers, Path log) implement
             dev.wirecord.level=FINE
             """;
 
-    static MainProcess start(String name, List<Gateway.Route> routes) throws IOException {
+    static MainProcess start(String name, List<Gateway.Route> routes, String... jvmOptions) throws IOException {
         Path log = Path.of("target", name + ".log");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -39,8 +39,9 @@ record MainProcess(Process process, String bootstrapServers, Path log) implement
                 Path.of("target", "classes") + File.pathSeparator + Files.readString(Path.of("target", "classpath")),
                 Main.class.getName(),
                 "127.0.0.1:0"));
-        routes.forEach(route ->
-                command.add(route.brokerId() + "=0=127.0.0.1:" + route.broker().getPort()));
+        command.addAll(1, List.of(jvmOptions));
+        routes.forEach(route -> command.add(route.brokerId() + "=0="
+                + route.broker().getHostString() + ":" + route.broker().getPort()));
         Process process =
                 new ProcessBuilder(command).redirectError(log.toFile()).start();
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));

@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  * The client does not wait for it.
  *
  * <p>Responses may have up to 100 MiB, unless the bootstrap's handler adds another {@link KafkaFrameDecoder}. Netty's
- * default resolver blocks the event loop, so pass a resolved address or set a resolver. The relay logs at most one
+ * default resolver blocks the event loop, and a resolved address is never resolved again. If a broker's IP address can change,
+ * pass an unresolved address and set a non-blocking resolver. The relay logs at most one
  * client failure and one broker failure per second above DEBUG.
  */
 public final class KafkaRelay extends ChannelInboundHandlerAdapter {
