@@ -1,6 +1,7 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.PipelineConfig;
 import dev.wirecord.net.internal.proxy.ProxyServer;
@@ -45,6 +46,7 @@ public final class KafkaProxy implements ScriptedBroker {
 
     KafkaProxy(
             List<Endpoint> brokers,
+            List<BrokerAddress> namedBrokers,
             ListenerConfig listener,
             @Nullable IntUnaryOperator brokerPorts,
             @Nullable SSLContext clusterTls,
@@ -54,7 +56,8 @@ public final class KafkaProxy implements ScriptedBroker {
             ReleaseCap release) {
         dispatcher = new Dispatcher(registry, pipeline, Threads.named("kafka-proxy"));
         exchanges = new Exchanges(dispatcher);
-        server = new ProxyServer(brokers, listener, brokerPorts, clusterTls, clusterSasl, dispatcher, release);
+        server = new ProxyServer(
+                brokers, namedBrokers, listener, brokerPorts, clusterTls, clusterSasl, dispatcher, release);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.wirecord.net;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.RequestMetrics;
@@ -16,7 +17,9 @@ import dev.wirecord.net.sasl.SaslUsers;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
@@ -37,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class KafkaProxyBuilder {
 
     private final List<Endpoint> brokers;
+    private final Map<Integer, BrokerAddress> namedBrokers = new HashMap<>();
     private InetSocketAddress address = ListenerConfig.LOCAL.address();
     private @Nullable IntUnaryOperator brokerPorts;
     private @Nullable String advertisedHost;
@@ -74,6 +78,26 @@ public final class KafkaProxyBuilder {
      */
     public KafkaProxyBuilder brokerPorts(IntUnaryOperator portOfNodeId) {
         brokerPorts = Objects.requireNonNull(portOfNodeId, "portOfNodeId");
+        return this;
+    }
+
+    /**
+     * Names a broker of the cluster, whose port then opens at the start. Call it for every broker if SASL passes through, because
+     * the proxy cannot list the brokers of such a cluster. Their ports would stay closed after a restart until a client uses the
+     * bootstrap address, which running Java clients before 4.0 never do.
+     *
+     * <p>With named brokers, the proxy does not query the cluster at the start. Responses still add brokers and update their
+     * addresses.
+     *
+     * @param address the {@code host:port} that the broker advertises on the listener that the proxy uses
+     * @throws IllegalArgumentException if the node id is negative or the address is invalid
+     */
+    public KafkaProxyBuilder broker(int nodeId, String address) {
+        if (nodeId < 0) {
+            throw new IllegalArgumentException("nodeId must not be negative, but was " + nodeId);
+        }
+        Endpoint endpoint = Endpoint.parse(Objects.requireNonNull(address, "address"));
+        namedBrokers.put(nodeId, new BrokerAddress(nodeId, endpoint.host(), endpoint.port()));
         return this;
     }
 
@@ -255,19 +279,20 @@ public final class KafkaProxyBuilder {
 
     /**
      * Starts the proxy. On a fixed port or with {@link #brokerPorts} it lists the brokers in the background, with the client id
-     * {@code wirecord-proxy}; otherwise it connects to the cluster when the first client does.
+     * {@code wirecord-proxy}, unless they are {@linkplain #broker named}; otherwise it connects to the cluster when the first
+     * client does. If the cluster is down, it logs a warning and retries, with a backoff of up to 5 seconds.
      *
      * <p>On a fixed port, brokers get their ports in the order of node ids, including those that are down. So an unchanged
-     * cluster has the same ports after a restart. If the cluster is down, or needs SASL and there is no {@link #clusterSasl},
-     * the ports open with the first response that names the brokers. Calling {@link KafkaProxy#broker} before then takes the
-     * next port for that broker. Only {@link #brokerPorts} keeps the ports in every case.
+     * cluster has the same ports after a restart. If the cluster needs SASL and there is neither a {@link #clusterSasl} nor a
+     * named broker, a warning is logged, and the ports open with the first response that names the brokers. Calling {@link
+     * KafkaProxy#broker} before a broker has its port takes the next one. Only {@link #brokerPorts} keeps the ports in every case.
      *
      * <p>The proxy cannot detect a loop through port forwarding or another proxy.
      *
-     * @throws IllegalArgumentException if an upstream address is that of the proxy itself
+     * @throws IllegalArgumentException if an upstream address is that of the proxy itself, or a named broker's port is invalid
      * @throws IllegalStateException if client certificates are required without TLS for clients, or there is a session
      *     lifetime without {@link #sasl}
-     * @throws UncheckedIOException if the address cannot be bound
+     * @throws UncheckedIOException if the address or the port of a named broker cannot be bound
      */
     public KafkaProxy start() {
         if (sessionLifetime != null && users == null) {
@@ -277,6 +302,7 @@ public final class KafkaProxyBuilder {
         boolean passesSaslThrough = users == null && clusterSasl == null;
         return new KafkaProxy(
                 brokers,
+                List.copyOf(namedBrokers.values()),
                 listener,
                 brokerPorts,
                 clusterTls,

@@ -2,6 +2,8 @@ package dev.wirecord.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
@@ -11,12 +13,14 @@ import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.oracle.broker.FreePort;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -89,6 +93,100 @@ class ProxyPortsTest {
                 assertEquals(Map.of(2, port + 2), ports(KafkaConnection.to(proxy.address())));
             }
         }
+    }
+
+    @Test
+    void thePortsOpenWithoutAClientOnceTheClusterIsUp() throws Exception {
+        try (CapturedLog log = new CapturedLog();
+                MockBroker kafka = cluster().start()) {
+            List.of(1, 2, 3).forEach(kafka::stopBroker);
+            try (KafkaProxy proxy = onFixedPort(kafka).start()) {
+                log.await("retrying in the background");
+                List.of(1, 2, 3).forEach(kafka::startBroker);
+                log.await("Opened the ports of the brokers");
+
+                assertEquals(3, ports(KafkaConnection.to(local(port + 3))).size());
+                assertEquals(local(port + 3), proxy.broker(3).address());
+            }
+        }
+    }
+
+    @Test
+    void aPortThatWasInUseOpensOnceItIsFree() throws Exception {
+        try (CapturedLog log = new CapturedLog();
+                MockBroker kafka = cluster().start()) {
+            ServerSocket taken = new ServerSocket(port + 1, 1, LOOPBACK);
+            try (taken;
+                    KafkaProxy proxy =
+                            onFixedPort(kafka).brokerPorts(id -> port + id).start()) {
+                log.await("retrying in the background");
+                taken.close();
+                log.await("Opened the ports of the brokers");
+
+                assertEquals(3, ports(KafkaConnection.to(local(port + 1))).size());
+                assertEquals(local(port + 1), proxy.broker(1).address());
+            }
+        }
+    }
+
+    @Test
+    void warnsIfSaslPassesThroughAndNoBrokerIsNamed() throws Exception {
+        try (CapturedLog log = new CapturedLog();
+                MockBroker kafka =
+                        cluster().sasl(SaslUsers.of(Map.of("alice", "secret"))).start();
+                KafkaProxy proxy = onFixedPort(kafka).start()) {
+            log.await("Name the brokers with KafkaProxyBuilder.broker");
+
+            assertEquals(List.of(), log.containing("retrying in the background"));
+            assertEquals(
+                    3,
+                    ports(KafkaConnection.to(proxy.address()).sasl(SaslLogin.plain("alice", "secret")))
+                            .size());
+        }
+    }
+
+    @Test
+    void namedBrokersHaveTheirPortsAtTheStart() throws Exception {
+        try (MockBroker kafka =
+                cluster().sasl(SaslUsers.of(Map.of("alice", "secret"))).start()) {
+            List<String> brokers = List.of(kafka.address().split(",", -1));
+            // Broker 3 is not named, like one that was added later.
+            try (KafkaProxy proxy = onFixedPort(kafka)
+                    .broker(2, brokers.get(1))
+                    .broker(1, brokers.get(0))
+                    .start()) {
+                CompletableFuture<String> upstream = new CompletableFuture<>();
+                proxy.exchanges()
+                        .listen(exchange -> upstream.complete(exchange.broker().orElseThrow()));
+                assertEquals(
+                        Map.of(1, port + 1, 2, port + 2, 3, port + 3),
+                        ports(KafkaConnection.to(local(port + 2)).sasl(SaslLogin.plain("alice", "secret"))));
+                assertEquals(brokers.get(1), upstream.get(60, TimeUnit.SECONDS));
+            }
+        }
+    }
+
+    @Test
+    void theStartFailsAndReleasesItsPortsIfThatOfANamedBrokerIsInUse() throws Exception {
+        try (MockBroker kafka = cluster().start();
+                ServerSocket taken = new ServerSocket(port + 2, 1, LOOPBACK)) {
+            KafkaProxyBuilder builder = onFixedPort(kafka).brokerPorts(id -> port + id);
+            List<String> brokers = List.of(kafka.address().split(",", -1));
+            builder.broker(1, brokers.get(0)).broker(2, brokers.get(1));
+
+            String message = String.valueOf(
+                    assertThrows(UncheckedIOException.class, builder::start).getMessage());
+            assertTrue(message.contains(":" + taken.getLocalPort()), message);
+            assertTrue(isFree(port) && isFree(port + 1));
+            assertEquals(
+                    "nodeId must not be negative, but was -1",
+                    assertThrows(IllegalArgumentException.class, () -> builder.broker(-1, brokers.get(0)))
+                            .getMessage());
+        }
+    }
+
+    private static String local(int port) {
+        return LOOPBACK.getHostAddress() + ":" + port;
     }
 
     @Test

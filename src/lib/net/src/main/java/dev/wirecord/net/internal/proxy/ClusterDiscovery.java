@@ -17,10 +17,12 @@ import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.authentication.ClientAuthenticator;
 import dev.wirecord.net.sasl.SaslLogin;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,12 +32,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the brokers when a proxy starts, so that clients from before a restart find their ports open again. The list includes
- * brokers that are down, which would otherwise shift the ports of all higher node ids.
+ * brokers that are down, which would otherwise shift the ports of all higher node ids. It retries until it succeeds, or finds
+ * that the cluster requires credentials that the proxy does not have.
  */
 final class ClusterDiscovery {
     private static final Logger LOG = System.getLogger(ClusterDiscovery.class.getName());
@@ -44,13 +48,23 @@ final class ClusterDiscovery {
     /** The first version that lists fenced brokers (KIP-1073, Kafka 4.0). */
     private static final int DESCRIBE_CLUSTER_VERSION = 2;
 
+    private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
+
     private final ProxiedCluster cluster;
     private final @Nullable SaslLogin login;
     private final Executor threads;
-    private @Nullable UpstreamConnection running;
 
-    /** Connects for a second attempt. Null unless the first is still to reach a broker, or has failed to. */
-    private @Nullable Supplier<UpstreamConnection> retry;
+    // Guarded by this.
+    private boolean isActive;
+    private @Nullable UpstreamConnection running;
+    private long finishedAttempts;
+
+    /** The backoff is skipped until this many attempts have finished, because a client waits. */
+    private long awaitedAttempts;
+
+    /** The consecutive attempts in which a broker with SASL support closed the connection after ApiVersions. */
+    private int rejections;
 
     ClusterDiscovery(ProxiedCluster cluster, @Nullable SaslLogin login, Executor threads) {
         this.cluster = cluster;
@@ -58,38 +72,88 @@ final class ClusterDiscovery {
         this.threads = threads;
     }
 
-    synchronized void start(Supplier<UpstreamConnection> connections) {
-        retry = connections;
-        launch(connections.get());
+    /**
+     * Starts the attempts in the background.
+     *
+     * @param connections creates a connection that logs its failures at a level
+     */
+    synchronized void start(Function<Level, UpstreamConnection> connections) {
+        isActive = true;
+        threads.execute(() -> {
+            try {
+                run(connections);
+            } catch (RejectedExecutionException e) {
+                LOG.log(Level.DEBUG, "The proxy was closed during the discovery", e);
+            } catch (IllegalArgumentException e) {
+                LOG.log(Level.WARNING, e.getMessage());
+            } finally {
+                stop();
+            }
+        });
     }
 
-    private synchronized void launch(UpstreamConnection broker) {
-        threads.execute(() -> run(broker));
-        running = broker;
-    }
-
-    private void run(UpstreamConnection broker) {
-        try {
-            broker.connect();
-            discover(broker);
-        } catch (IOException | KafkaCodecException | RejectedExecutionException e) {
-            // Expected if only clients have credentials. The first client's Metadata response opens the ports instead.
-            LOG.log(Level.DEBUG, "Cannot fetch Metadata at start", e);
-        } catch (UncheckedIOException | IllegalArgumentException e) {
-            LOG.log(Level.WARNING, e.getMessage());
-        } finally {
-            end();
+    private void run(Function<Level, UpstreamConnection> connections) {
+        Level level = Level.WARNING;
+        long backoffNanos = FIRST_BACKOFF.toNanos();
+        while (true) {
+            try (UpstreamConnection broker = connections.apply(level)) {
+                if (begin(broker)) {
+                    attempt(broker);
+                    LOG.log(level == Level.WARNING ? Level.DEBUG : Level.INFO, "Opened the ports of the brokers");
+                }
+                return;
+            } catch (IOException | UncheckedIOException | KafkaCodecException e) {
+                // A broker that shuts down also closes the connection, but does not accept the next one.
+                if (rejections > 1) {
+                    LOG.log(
+                            Level.WARNING,
+                            "Cannot open the ports of the brokers, because the cluster requires SASL authentication. They stay"
+                                    + " closed until a client uses the bootstrap address, which running Java clients before 4.0"
+                                    + " never do. Name the brokers with KafkaProxyBuilder.broker(nodeId, address)");
+                    return;
+                }
+                if (rejections == 0 && isActive()) {
+                    LOG.log(
+                            level,
+                            "Cannot open the ports of the brokers, retrying in the background: " + e.getMessage());
+                    level = Level.DEBUG;
+                }
+            }
+            if (!backOff(backoffNanos)) {
+                return;
+            }
+            backoffNanos = Math.min(2 * backoffNanos, MAX_BACKOFF.toNanos());
         }
     }
 
-    private void discover(UpstreamConnection broker) throws IOException {
+    private void attempt(UpstreamConnection broker) throws IOException {
+        int earlierRejections = rejections;
+        rejections = 0;
+        broker.connect();
         ByteBuffer apiVersions = UpstreamConnection.encode(new ApiVersionsRequestBuilder().build(), 0);
         Optional<ByteBuffer> probed = broker.probe(apiVersions);
         ByteBuffer frame = probed.isPresent() ? probed.get() : broker.call(apiVersions, TIMEOUT);
         ApiVersionsResponse offer = (ApiVersionsResponse)
                 Catalog.FRAMES.decodeResponse(frame, ApiKeys.API_VERSIONS, 0).body();
-        cancelRetry();
+        if (offer.errorCode() == 0 && !offers(offer, ApiKeys.METADATA)) {
+            // A service that has only custom APIs names no brokers.
+            return;
+        }
+        try {
+            discover(broker, offer);
+        } catch (EOFException | SocketException | SSLException e) {
+            if (login == null && isActive() && offers(offer, ApiKeys.SASL_HANDSHAKE)) {
+                rejections = earlierRejections + 1;
+            }
+            throw e;
+        }
+    }
 
+    private static boolean offers(ApiVersionsResponse offer, int apiKey) {
+        return offer.apiKeys().stream().anyMatch(api -> api.apiKey() == apiKey);
+    }
+
+    private void discover(UpstreamConnection broker, ApiVersionsResponse offer) throws IOException {
         if (login != null) {
             authenticate(broker, login);
         }
@@ -106,7 +170,11 @@ final class ClusterDiscovery {
                         .map(api -> new ApiVersionRange(api.apiKey(), api.minVersion(), api.maxVersion()))
                         .toList())
                 .bestFor(request);
-        openPorts(registered, broker.call(request, version, TIMEOUT));
+        MetadataResponse metadata = broker.call(request, version, TIMEOUT);
+        if (metadata.brokers().isEmpty()) {
+            throw new IOException("the cluster lists no brokers yet");
+        }
+        openPorts(registered, metadata);
     }
 
     private void openPorts(List<DescribeClusterBroker> registered, MetadataResponse metadata) {
@@ -153,30 +221,45 @@ final class ClusterDiscovery {
 
     /**
      * Waits briefly for the discovery, so that a response that names only some brokers does not give them other brokers' ports.
-     * Repeats it once if the cluster was down at start.
+     * An attempt that is running may have started while the cluster was down, so it also waits for the next one.
      */
     synchronized void await() {
-        while (Monitors.await(this, () -> running == null, TIMEOUT.toNanos()) && retry != null) {
-            Supplier<UpstreamConnection> connections = retry;
-            retry = null;
-            launch(connections.get());
+        long last = finishedAttempts + (running == null ? 1 : 2);
+        awaitedAttempts = Math.max(awaitedAttempts, last);
+        notifyAll();
+        while (isActive && finishedAttempts < last) {
+            long before = finishedAttempts;
+            if (!Monitors.await(this, () -> !isActive || finishedAttempts > before, TIMEOUT.toNanos())) {
+                return;
+            }
         }
     }
 
-    private synchronized void cancelRetry() {
-        retry = null;
+    private synchronized boolean isActive() {
+        return isActive;
+    }
+
+    /** Registers an attempt, and returns false if the discovery has stopped. */
+    private synchronized boolean begin(UpstreamConnection broker) {
+        running = broker;
+        return isActive;
+    }
+
+    /** Waits after a failed attempt, and returns false if the discovery has stopped. */
+    private synchronized boolean backOff(long nanos) {
+        running = null;
+        finishedAttempts++;
+        notifyAll();
+        Monitors.await(this, () -> !isActive || finishedAttempts < awaitedAttempts, nanos);
+        return isActive && !Thread.currentThread().isInterrupted();
     }
 
     synchronized void stop() {
-        cancelRetry();
-        end();
-    }
-
-    private synchronized void end() {
+        isActive = false;
         if (running != null) {
             running.close();
             running = null;
-            notifyAll();
         }
+        notifyAll();
     }
 }

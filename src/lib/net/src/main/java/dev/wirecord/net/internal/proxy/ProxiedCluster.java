@@ -48,9 +48,11 @@ final class ProxiedCluster {
         this.nextPort = first.address().getPort();
     }
 
-    /** Opens the bootstrap port. */
-    synchronized ProxyPort start(List<Endpoint> brokers) {
-        return open(OptionalInt.empty(), brokers);
+    /** Opens the bootstrap port, and those of the brokers that the configuration names. */
+    synchronized ProxyPort start(List<Endpoint> bootstrapServers, List<BrokerAddress> named) {
+        ProxyPort bootstrap = open(OptionalInt.empty(), bootstrapServers);
+        addAll(named, Set.of());
+        return bootstrap;
     }
 
     /** Returns the port of a broker, whose address need not be known yet. */

@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.proxy;
 
+import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.relay.SaslProbe;
@@ -41,12 +42,14 @@ public final class ProxyServer {
     private final ProxyPort bootstrap;
 
     /**
-     * Opens the bootstrap port.
+     * Opens the bootstrap port, and those of the named brokers.
      *
+     * @param named the brokers from the configuration, which replace the discovery
      * @throws IllegalArgumentException if one of the brokers is that port
      */
     public ProxyServer(
             List<Endpoint> brokers,
+            List<BrokerAddress> named,
             ListenerConfig listener,
             @Nullable IntUnaryOperator brokerPorts,
             @Nullable SSLContext clusterTls,
@@ -66,9 +69,14 @@ public final class ProxyServer {
                         + " is the proxy's own address; let the proxy listen on another port");
             }
         }
-        bootstrap = cluster.start(brokers);
-        if (listener.address().getPort() != 0 || brokerPorts != null) {
-            discovery.start(() -> new UpstreamConnection(bootstrap, cluster, clusterTls));
+        try {
+            bootstrap = cluster.start(brokers, named);
+        } catch (RuntimeException e) {
+            closePorts();
+            throw e;
+        }
+        if (named.isEmpty() && (listener.address().getPort() != 0 || brokerPorts != null)) {
+            discovery.start(level -> new UpstreamConnection(bootstrap, cluster, clusterTls, level));
         }
     }
 
@@ -97,6 +105,7 @@ public final class ProxyServer {
     }
 
     public void stopAccepting() {
+        discovery.stop();
         cluster.ports().forEach(ProxyPort::stopAccepting);
     }
 
@@ -108,6 +117,10 @@ public final class ProxyServer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        closePorts();
+    }
+
+    private void closePorts() {
         // No port can be opened from now on.
         dispatcher.threads().shutdown();
         cluster.ports().forEach(ProxyPort::close);

@@ -40,6 +40,7 @@ final class UpstreamConnection implements AutoCloseable {
     private final ProxiedCluster cluster;
     private final @Nullable SSLContext tls;
     private final Queue<Endpoint> candidates;
+    private final Level failureLevel;
 
     /** Whether a candidate that timed out has been queued again, in case all others turn out to be down. */
     private boolean hasRetry;
@@ -48,6 +49,12 @@ final class UpstreamConnection implements AutoCloseable {
     private volatile boolean isClosed;
 
     UpstreamConnection(ProxyPort port, ProxiedCluster cluster, @Nullable SSLContext tls) {
+        this(port, cluster, tls, Level.WARNING);
+    }
+
+    /** Creates a connection that logs its failed candidates at the given level. */
+    UpstreamConnection(ProxyPort port, ProxiedCluster cluster, @Nullable SSLContext tls, Level failureLevel) {
+        this.failureLevel = failureLevel;
         this.port = port;
         this.cluster = cluster;
         this.tls = tls;
@@ -65,7 +72,7 @@ final class UpstreamConnection implements AutoCloseable {
                 dial(address, timeout());
                 return;
             } catch (IOException e) {
-                LOG.log(Level.WARNING, e.getMessage());
+                LOG.log(failureLevel, e.getMessage());
                 port.demote(address);
             }
         }
@@ -107,7 +114,7 @@ final class UpstreamConnection implements AutoCloseable {
                 return Optional.of(call(apiVersions, timeout()));
             } catch (IOException | KafkaCodecException e) {
                 LOG.log(
-                        isClosed ? Level.DEBUG : Level.WARNING,
+                        isClosed ? Level.DEBUG : failureLevel,
                         "Broker " + this + " did not respond to ApiVersions, trying the next one: " + e.getMessage());
                 if (e instanceof SocketTimeoutException && !hasRetry) {
                     hasRetry = true;
