@@ -6,7 +6,7 @@ class Input {
 
     @KafkaEvent
     static class Transfer {
-        // ^ [ClassConstructor] Transfer has no constructor that the codec can call. Add a public one without parameters, or one whose parameters have the names and types of its fields.
+        // ^ [ClassConstructor] Transfer has no constructor that the codec can call. Make the one without parameters public, or add a public one whose parameters have the names and types of its fields.
         String from;
         String to;
 

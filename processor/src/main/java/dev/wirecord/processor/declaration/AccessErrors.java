@@ -93,7 +93,14 @@ final class AccessErrors {
     }
 
     void noConstructor() {
-        report(type, ClassProblem.CLASS_CONSTRUCTOR, name(type), unnamedParameters() + alternative());
+        String advice = ElementFilter.constructorsIn(type.getEnclosedElements()).stream()
+                .filter(constructor -> constructor.getParameters().isEmpty())
+                .map(constructor -> members.isAccessible(constructor)
+                        ? "Remove the `throws` clause of the one without parameters"
+                        : "Make the one without parameters public")
+                .findFirst()
+                .orElse("Add a public one without parameters");
+        report(type, ClassProblem.CLASS_CONSTRUCTOR, name(type), advice, unnamedParameters() + alternative());
     }
 
     private String obstacle(ExecutableElement accessor) {

@@ -85,9 +85,11 @@ final class ClassMembers {
         return TypeName.get(typeOf(field)).equals(TypeName.get(type));
     }
 
-    /** Returns whether a parameter has the field's type, or that type with wildcards. */
+    /** Returns whether a parameter has the field's type, its box, or that type with wildcards. */
     boolean fits(VariableElement field, TypeMirror parameter) {
-        return hasType(field, parameter) || isVariant(typeOf(field), parameter);
+        boolean isBox = field.asType().getKind().isPrimitive()
+                && TypeName.get(field.asType()).box().toString().equals(TypeNames.qualified(parameter));
+        return hasType(field, parameter) || isBox || isVariant(typeOf(field), parameter);
     }
 
     private boolean isVariant(TypeMirror type, TypeMirror withWildcards) {

@@ -66,6 +66,7 @@ public final class Nullness {
             return Stream.of(member);
         }
         boolean isCanonical = member.getKind() == ElementKind.CONSTRUCTOR
+                && record.getKind() == ElementKind.RECORD
                 && types(executable.getParameters()).equals(types(RecordElements.components(record)));
         return isCanonical ? executable.getParameters().stream() : Stream.empty();
     }

@@ -9,7 +9,7 @@ public enum ClassProblem implements ProblemType {
     CLASS_FIELD_UNSETTABLE(
             "%s of %s cannot be set%s. %s, or add a public constructor with a parameter of the same name and type for each field without a setter%s."),
     CLASS_CONSTRUCTOR(
-            "%s has no constructor that the codec can call. Add a public one without parameters, or one whose parameters have the names and types of its fields%s."),
+            "%s has no constructor that the codec can call. %s, or add a public one whose parameters have the names and types of its fields%s."),
     CLASS_PROPERTY_LOST(
             "%s() and %s(..) of %s have no field of that name, so their value would be lost. Give it the field %s or, if the value is derived from other fields, write `@JsonIgnore` on the getter or rename the setter."),
     CLASS_FIELD_IGNORED(

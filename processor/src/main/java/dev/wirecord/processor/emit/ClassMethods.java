@@ -71,7 +71,7 @@ final class ClassMethods {
         FieldWrites writes = new FieldWrites(this, access, isSet);
         MethodSpec.Builder factory = creating(factoryName(struct)).addCode(orderChecks());
         if (!writes.callsSetters()) {
-            return List.of(returning(factory.addCode(writes.plain()).addCode(writes.verification())));
+            return List.of(returning(factory.addCode(writes.plain()).addCode(writes.finish())));
         }
         MethodSpec fallback =
                 returning(creating("restore" + struct.schema().name()).addCode(writes.restoring(variable("restorer"))));
@@ -86,7 +86,7 @@ final class ClassMethods {
                 .beginControlFlow("if (!$N)", isIntact)
                 .addStatement("$N = $N($L)", instance, fallback, join(struct.components(), this::parameter, ",$W"))
                 .endControlFlow();
-        return List.of(returning(factory.addCode(writes.verification())), fallback);
+        return List.of(returning(factory.addCode(writes.finish())), fallback);
     }
 
     /** Begins a method that takes all components and creates the instance. */

@@ -66,7 +66,7 @@ final class FieldWrites {
         for (int i = 0; i < order.size(); i++) {
             String component = order.get(i);
             CodeBlock argument = methods.argument(component);
-            if (mode(component).isFinal() || order.stream().skip(i + 1L).noneMatch(this::callsSetter)) {
+            if (!isAssigned(component) || order.stream().skip(i + 1L).noneMatch(this::callsSetter)) {
                 write(code, component, argument);
                 continue;
             }
@@ -104,8 +104,7 @@ final class FieldWrites {
     CodeBlock restoring(String restorer) {
         CodeBlock.Builder code = CodeBlock.builder().addStatement("$1T $2N = new $1T()", RESTORER, restorer);
         for (String component : order) {
-            if (mode(component).isFinal()) {
-                write(code, component, methods.argument(component));
+            if (!isAssigned(component)) {
                 continue;
             }
             CodeBlock call = CodeBlock.of(
@@ -116,14 +115,18 @@ final class FieldWrites {
                     and(notDefault(component)),
                     expression(component, methods.argument(component)),
                     methods.value(component));
-            addIf(code, methods.keepsInitializer(component) ? presence(component) : List.of(), call);
+            addIf(code, guard(component), call);
         }
         return code.addStatement("$N.restore()", restorer).build();
     }
 
-    /** Returns the statements that reject an instance whose final fields lack their stored values. */
-    CodeBlock verification() {
+    /** Returns the statements that fill final collections, which no setter can change afterwards, and verify final fields. */
+    CodeBlock finish() {
         CodeBlock.Builder code = CodeBlock.builder();
+        order.stream()
+                .filter(component -> mode(component) == Mode.FILL)
+                .forEach(component ->
+                        addIf(code, presence(component), expression(component, methods.argument(component))));
         order.stream()
                 .filter(component -> mode(component).isFinal())
                 .forEach(component -> addIf(
@@ -139,10 +142,19 @@ final class FieldWrites {
     }
 
     private void write(CodeBlock.Builder code, String component, CodeBlock argument) {
-        if (!isParameter(component) && mode(component) != Mode.CONSTANT) {
-            boolean isOptional = mode(component).isFinal() || methods.keepsInitializer(component);
-            addIf(code, isOptional ? presence(component) : List.of(), expression(component, argument));
+        if (!isParameter(component) && isAssigned(component)) {
+            addIf(code, guard(component), expression(component, argument));
         }
+    }
+
+    /** Returns whether a field gets its value from a setter or an assignment. */
+    private boolean isAssigned(String component) {
+        return mode(component) != Mode.FILL && mode(component) != Mode.CONSTANT;
+    }
+
+    /** Returns the conditions for setting a field; it keeps its own value if they do not hold. */
+    private List<CodeBlock> guard(String component) {
+        return mode(component).isFinal() || methods.keepsInitializer(component) ? presence(component) : List.of();
     }
 
     private CodeBlock expression(String component, CodeBlock given) {

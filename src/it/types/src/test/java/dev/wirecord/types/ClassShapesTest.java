@@ -156,7 +156,7 @@ class ClassShapesTest {
         }
 
         @JsonCreator
-        static Amount of(@JsonProperty("cents") byte value) {
+        static Amount of(@JsonProperty("cents") Byte value) {
             return new Amount(value);
         }
     }

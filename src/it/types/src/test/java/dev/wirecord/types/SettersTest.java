@@ -91,6 +91,31 @@ class SettersTest {
     }
 
     @KafkaEvent
+    static class Logged {
+        final List<String> filled = new ArrayList<>();
+        final List<String> replaced = new ArrayList<>();
+        String status;
+
+        void setReplaced(List<String> values) {
+            replaced.clear();
+            replaced.addAll(values);
+        }
+
+        void setStatus(String status) {
+            this.status = status;
+            filled.add(status);
+            replaced.add(status);
+        }
+    }
+
+    @Test
+    void aStoredValueWinsInAFinalCollection() {
+        Logged copy = decode(Logged.class, 1, "020266 020272 0273 00");
+
+        assertEquals(List.of(List.of("f"), List.of("r")), List.of(copy.filled, copy.replaced));
+    }
+
+    @KafkaEvent
     static class Derived {
         @KafkaField(tag = 0)
         byte count;
