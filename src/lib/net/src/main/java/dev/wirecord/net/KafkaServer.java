@@ -131,7 +131,11 @@ public final class KafkaServer implements ScriptedBroker {
      * with {@link RequestNotHandledException}, so they are safe to repeat. A server from {@link #builder} serves a client that
      * keeps sending for half of the timeout.
      *
-     * @return false if responses were still due at the timeout, or the thread was interrupted
+     * <p>After the last response it waits for the clients to close their side, or to be silent for one second. On Linux it also
+     * waits until they have received all responses.
+     *
+     * @return false if responses were still due or undelivered at the timeout, a client was still calling, or the thread was
+     *     interrupted
      * @throws IllegalArgumentException if the timeout is negative
      */
     public boolean closeGracefully(Duration timeout) {

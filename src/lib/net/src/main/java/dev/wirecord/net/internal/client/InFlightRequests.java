@@ -216,7 +216,13 @@ public final class InFlightRequests {
                 if (current != null) {
                     count = current.awaitCapacity(next.subList(written, next.size()), unconfirmed, clock);
                 }
-                write(next.subList(written, written + count));
+                try {
+                    write(next.subList(written, written + count));
+                } catch (IOException e) {
+                    // The reader ends the connection, after the responses that arrived before the server closed it.
+                    sleep(config.requestTimeout().toNanos());
+                    throw e;
+                }
                 written += count;
             }
         }

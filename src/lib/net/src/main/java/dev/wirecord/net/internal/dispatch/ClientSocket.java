@@ -52,6 +52,9 @@ public final class ClientSocket {
 
     private volatile boolean isFinishing;
 
+    /** The {@link System#nanoTime} of the last call that came too late, and otherwise of the connection's start. */
+    private volatile long lastRejectedCall = System.nanoTime();
+
     /** Completes the TLS handshake, if any. The calling thread is the one that reads the requests. */
     public ClientSocket(Transport transport, OptionalInt brokerId, ConnectionLimits limits, Dispatcher dispatcher)
             throws IOException {
@@ -197,6 +200,7 @@ public final class ClientSocket {
             memory.endReservation();
         }
         if (!isAccepted) {
+            lastRejectedCall = System.nanoTime();
             conversation.abandon(request.exchange());
             dispatcher.log().add(request.exchange());
             dispatcher.finish(request);
@@ -322,17 +326,22 @@ public final class ClientSocket {
     }
 
     private void endOutput() {
-        if (!dispatcher.isService()) {
-            transport.shutdownOutput();
-            return;
-        }
         try {
             // A client that does not read must not block the closing thread.
-            dispatcher.threads().execute(responder::sendCloseNotice);
+            dispatcher.threads().execute(responder::endOutput);
         } catch (RejectedExecutionException e) {
             // Another thread has closed the server meanwhile.
             transport.shutdownOutput();
         }
+    }
+
+    Transport transport() {
+        return transport;
+    }
+
+    /** Returns whether the client has sent a call after a {@link System#nanoTime}, and so had not read the end of the stream. */
+    boolean hasRejectedCallSince(long nanoTime) {
+        return lastRejectedCall - nanoTime > 0;
     }
 
     private void rejectCallsIfCaughtUp() {

@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.dispatch;
 
+import dev.wirecord.net.internal.transport.SendQueues;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,8 +11,11 @@ public final class OpenConnections {
 
     private static final int POLL_MS = 5;
 
-    /** How long clients have to close their side. Closing before them could reset a connection, and lose its last response. */
-    private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** How long clients that do not close their side must be silent. A request after the close would reset the connection. */
+    private static final Duration LINGER = Duration.ofSeconds(1);
+
+    /** TCP can delay the acknowledgement of delivered data for this long. */
+    private static final Duration ACK_DELAY = Duration.ofMillis(200);
 
     private final Set<ClientSocket> sockets = ConcurrentHashMap.newKeySet();
     private volatile boolean isFinishing;
@@ -30,9 +34,10 @@ public final class OpenConnections {
 
     /**
      * Ends each connection once the requests that have arrived on it have their responses, or for a service those in flight.
+     * Then waits for clients that still send or receive, because a reset would discard the responses that they have not read.
      *
      * @param stopAccepting closes the ports
-     * @return false if responses were still due at the timeout, or the thread was interrupted
+     * @return false if responses were still due or undelivered at the timeout, or the thread was interrupted
      * @throws IllegalArgumentException if the timeout is negative
      */
     public boolean finishCalls(Duration timeout, Runnable stopAccepting) {
@@ -44,6 +49,7 @@ public final class OpenConnections {
         stopAccepting.run();
         isFinishing = true;
         long lastBusy = start;
+        long lingerStart = start;
         while (true) {
             long now = System.nanoTime();
             boolean isFinished = true;
@@ -51,9 +57,22 @@ public final class OpenConnections {
                 // A client that never pauses would keep its connection busy until calls had to be dropped.
                 isFinished &= socket.finishCalls(/* readsBacklog= */ now - start < timeoutNanos / 2);
             }
-            lastBusy = isFinished ? lastBusy : now;
-            if (sockets.isEmpty() || now - lastBusy >= LINGER_NANOS || now - start >= timeoutNanos) {
+            if (!isFinished) {
+                lastBusy = now;
+                lingerStart = now;
+            }
+            if (sockets.isEmpty()) {
                 return isFinished;
+            }
+            if (now - start >= timeoutNanos) {
+                return isFinished && !mayLoseResponses(now, lastBusy);
+            }
+            if (now - lingerStart >= LINGER.toNanos()
+                    && sockets.stream().noneMatch(socket -> socket.transport().isActive(LINGER))) {
+                if (!hasUndeliveredResponses()) {
+                    return true;
+                }
+                lingerStart = now;
             }
             try {
                 Thread.sleep(POLL_MS);
@@ -62,5 +81,17 @@ public final class OpenConnections {
                 return false;
             }
         }
+    }
+
+    /** Returns whether closing now could cost a client responses, the last of which was written at {@code lastBusy}. */
+    private boolean mayLoseResponses(long now, long lastBusy) {
+        long since = now - Math.min(now - lastBusy, LINGER.toNanos());
+        return sockets.stream().anyMatch(socket -> socket.hasRejectedCallSince(since))
+                || (now - lastBusy > ACK_DELAY.toNanos() && hasUndeliveredResponses());
+    }
+
+    private boolean hasUndeliveredResponses() {
+        SendQueues queues = SendQueues.read();
+        return sockets.stream().anyMatch(socket -> socket.transport().hasUndeliveredResponses(queues));
     }
 }

@@ -157,10 +157,13 @@ final class Responder {
         return ((PipelineResponse.Frame) ready.response()).bytes();
     }
 
-    /** Sends the {@link CloseNotice} after the last response, and half-closes the connection. It can block. */
-    void sendCloseNotice() {
+    /** Half-closes the connection after the last response, with a service's {@link CloseNotice} and TLS's close_notify. It can block. */
+    void endOutput() {
         try {
-            transport.write(CloseNotice.bytes());
+            if (dispatcher.isService()) {
+                transport.write(CloseNotice.bytes());
+            }
+            transport.endOutput();
         } catch (IOException e) {
             transport.logFailure(e);
         } finally {

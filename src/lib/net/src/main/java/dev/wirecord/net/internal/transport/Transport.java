@@ -22,6 +22,12 @@ public final class Transport {
     private static final Logger LOG = System.getLogger(Transport.class.getName());
     private static final int LINGER_MS = 1000;
 
+    /** What follows the last response in the send queue: the {@link CloseNotice} and the FIN. */
+    private static final int TRAILER_BYTES = CloseNotice.bytes().remaining() + 1;
+
+    /** The same with TLS, where the notice and the close_notify each take a record of at most 85 bytes. */
+    private static final int TLS_TRAILER_BYTES = 2 * 85 + 1;
+
     private final Socket socket;
     /** The socket itself, or TLS around it. */
     private final Socket inner;
@@ -105,11 +111,19 @@ public final class Transport {
         }
     }
 
+    /** Returns whether bytes have moved within the given time, or wait to be read. Never blocks. */
+    public boolean isActive(Duration idleTime) {
+        return hasUnreadInput() || activity().idleTime().compareTo(idleTime) < 0;
+    }
+
+    /** Returns whether the peer has yet to receive responses, after the output was ended. Never blocks. */
+    public boolean hasUndeliveredResponses(SendQueues queues) {
+        return queues.size(socket) > (inner instanceof SSLSocket ? TLS_TRAILER_BYTES : TRAILER_BYTES);
+    }
+
     /** Makes reads return the end of the stream, if everything that arrived has been read and nothing has moved for a while. */
     public void shutdownInputIfIdle(Duration idleTime) {
-        if (!socket.isInputShutdown()
-                && !hasUnreadInput()
-                && activity().idleTime().compareTo(idleTime) >= 0) {
+        if (!socket.isInputShutdown() && !isActive(idleTime)) {
             close(socket::shutdownInput);
         }
     }
