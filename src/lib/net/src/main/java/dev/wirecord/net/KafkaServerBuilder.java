@@ -167,6 +167,14 @@ public final class KafkaServerBuilder {
      * is not read until it fits, and one above the whole limit is handled alone. Each connection has another 32 KiB of its own,
      * so that small calls do not wait for large ones of other clients.
      *
+     * <p>One connection may use the whole limit, but counts against the others with at most half of it, and they go first. So its
+     * stuck call does not stop them, and the requests can reach 1.5 times the limit. Responses that wait behind another one pause
+     * only the connections that hold such responses.
+     *
+     * <p>{@linkplain #concurrentHandlers Concurrent handlers} that have started can exceed the limit with their responses. If
+     * those nearly fill the heap, further ones are replaced by UNKNOWN_SERVER_ERROR, which is not retriable, because the handler
+     * has run. A response without an error field closes its connection instead.
+     *
      * <p>While a request waits, a client that takes more than 10 seconds to send a request or read a response is disconnected,
      * if it holds a part of this memory.
      *

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the bytes of the in-flight requests and unsent responses of all connections, by back pressure. Thread-safe.
@@ -17,6 +18,10 @@ import java.util.function.Consumer;
  * <p>A request reserves its whole size before its body is read, because partly read requests could wait for each other forever.
  * So that a few slow clients cannot stop the others, each connection has a small allowance outside the budget, and a client
  * that stalls while others wait for its memory is disconnected.
+ *
+ * <p>Memory cannot be taken back from a connection whose call is stuck. So the others are <em>charged</em> for at most its share,
+ * half of the budget, and for none of its responses but the one being written. A connection that exceeds its share or holds
+ * responses must fit beside all that is <em>used</em>, and lets the others go first.
  */
 final class MemoryBudget {
 
@@ -27,15 +32,23 @@ final class MemoryBudget {
     static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
 
     private final long maxBytes;
+    private final long shareBytes;
     private final Duration stallTimeout;
+    private final HeapGuard heap = new HeapGuard();
 
     // Guarded by this, as are the sizes in the accounts.
     private final Deque<Account> waiting = new ArrayDeque<>();
     private final Set<Account> users = new HashSet<>();
     private long usedBytes;
+    private long chargedBytes;
+    private long totalResponseBytes;
+
+    /** Changes rarely, and saves most responses the lock. */
+    private volatile boolean needsHeapGuard;
 
     MemoryBudget(long maxBytes, Duration stallTimeout) {
         this.maxBytes = maxBytes;
+        this.shareBytes = maxBytes / 2;
         this.stallTimeout = stallTimeout;
     }
 
@@ -46,6 +59,19 @@ final class MemoryBudget {
      */
     Account open(Consumer<ProtocolException> abort) {
         return new Account(abort);
+    }
+
+    /**
+     * Returns whether the heap can keep one more response, which exists already. It can block for a garbage collection.
+     *
+     * @param hasBacklog whether the connection holds many responses, so that its own are dropped first
+     */
+    boolean canKeepResponse(int size, boolean hasBacklog) {
+        return !needsHeapGuard || heap.canKeep(size, totalResponseBytes(), hasBacklog);
+    }
+
+    private synchronized long totalResponseBytes() {
+        return totalResponseBytes;
     }
 
     /** The time since which a frame is on its way from or to a client. */
@@ -73,8 +99,13 @@ final class MemoryBudget {
         final Transfer writing = new Transfer();
 
         private final Consumer<ProtocolException> abort;
+        private long wantedBytes;
         private long reservedBytes;
-        private long queuedBytes;
+        private long requestBytes;
+        private long responseBytes;
+        private long sendingBytes;
+        private long used;
+        private long charged;
         private boolean isClosed;
 
         private Account(Consumer<ProtocolException> abort) {
@@ -82,7 +113,7 @@ final class MemoryBudget {
         }
 
         /**
-         * Waits until a request fits, and holds its size until {@link #endReservation}. Connections are served in order, and a
+         * Waits until a request fits, and holds its size until {@link #endReservation}. Connections within their share are served in order, and a
          * request above the whole budget runs alone.
          *
          * @return false if the account is closed or the thread is interrupted first
@@ -93,9 +124,10 @@ final class MemoryBudget {
             }
             synchronized (MemoryBudget.this) {
                 if (!isClosed && (excess(bytes) == 0 || (waiting.isEmpty() && fits(bytes)))) {
-                    update(bytes, queuedBytes);
+                    setReserved(bytes);
                     return true;
                 }
+                wantedBytes = bytes;
                 waiting.add(this);
             }
             try {
@@ -113,9 +145,9 @@ final class MemoryBudget {
                 synchronized (MemoryBudget.this) {
                     if (Monitors.await(
                             MemoryBudget.this,
-                            () -> isClosed || excess(bytes) == 0 || (equals(waiting.peek()) && fits(bytes)),
+                            () -> isClosed || excess(bytes) == 0 || (equals(nextInLine()) && fits(bytes)),
                             stallTimeout.toNanos() / 10)) {
-                        update(bytes, queuedBytes);
+                        setReserved(bytes);
                         return !isClosed;
                     }
                 }
@@ -126,27 +158,36 @@ final class MemoryBudget {
 
         /** Returns what the connection would take from the budget with a reservation of this size. */
         private long excess(long reserved) {
-            return Math.max(0, reserved + queuedBytes - ALLOWANCE_BYTES);
+            return Math.max(0, reserved + requestBytes + responseBytes - ALLOWANCE_BYTES);
+        }
+
+        private boolean isWithinShare(long bytes) {
+            return excess(0) == 0 || (excess(bytes) <= shareBytes && responseBytes <= ALLOWANCE_BYTES);
         }
 
         private boolean fits(long bytes) {
-            return usedBytes == 0 || excess(bytes) - excess(0) <= maxBytes - usedBytes;
+            long taken = isWithinShare(bytes) ? chargedBytes : usedBytes;
+            return taken == 0 || excess(bytes) - excess(0) <= maxBytes - taken;
         }
 
         /** Releases the reservation, once the request is among the queued bytes or has been dropped. */
         void endReservation() {
             if (maxBytes != UNLIMITED) {
                 synchronized (MemoryBudget.this) {
-                    update(0, queuedBytes);
+                    setReserved(0);
                 }
             }
         }
 
-        /** Sets the size of the connection's in-flight requests and unsent responses. They exist already, so it never waits. */
-        void setQueued(long bytes) {
+        /**
+         * Sets the sizes of the connection's in-flight requests and unsent responses. They exist already, so it never waits.
+         *
+         * @param sending the part of the responses that is being written
+         */
+        void setQueued(long requests, long responses, long sending) {
             if (maxBytes != UNLIMITED) {
                 synchronized (MemoryBudget.this) {
-                    update(reservedBytes, bytes);
+                    update(reservedBytes, requests, responses, sending);
                 }
             }
         }
@@ -154,31 +195,66 @@ final class MemoryBudget {
         /** Releases everything, and ends a wait. */
         void close() {
             synchronized (MemoryBudget.this) {
-                update(0, 0);
+                update(0, 0, 0, 0);
                 isClosed = true;
                 MemoryBudget.this.notifyAll();
             }
         }
 
-        private void update(long reserved, long queued) {
+        private void setReserved(long bytes) {
+            update(bytes, requestBytes, responseBytes, sendingBytes);
+        }
+
+        private void update(long reserved, long requests, long responses, long sending) {
             if (isClosed) {
                 return;
             }
-            boolean shrinks = reserved + queued < reservedBytes + queuedBytes;
-            long before = excess(reservedBytes);
+            boolean shrinks = reserved + requests + responses < reservedBytes + requestBytes + responseBytes;
+            boolean mayLoseItsTurn = responses > responseBytes;
+            addResponseBytes(responses - responseBytes);
             reservedBytes = reserved;
-            queuedBytes = queued;
-            long after = excess(reserved);
-            usedBytes += after - before;
-            if (before == 0 && after > 0) {
+            requestBytes = requests;
+            responseBytes = responses;
+            sendingBytes = sending;
+
+            long before = used;
+            used = excess(reserved);
+            usedBytes += used - before;
+            chargedBytes -= charged;
+            charged = charge();
+            chargedBytes += charged;
+            if (before == 0 && used > 0) {
                 users.add(this);
-            } else if (before > 0 && after == 0) {
+            } else if (before > 0 && used == 0) {
                 users.remove(this);
             }
-            if (shrinks && (before > 0 || waiting.contains(this))) {
+            if ((shrinks && before > 0) || ((shrinks || mayLoseItsTurn) && waiting.contains(this))) {
                 MemoryBudget.this.notifyAll();
             }
         }
+
+        private long charge() {
+            long requests = reservedBytes + requestBytes - ALLOWANCE_BYTES;
+            // A request above the whole budget runs alone.
+            return requests > maxBytes ? requests : Math.max(0, Math.min(requests + sendingBytes, shareBytes));
+        }
+    }
+
+    private void addResponseBytes(long bytes) {
+        totalResponseBytes += bytes;
+        boolean isNeeded = totalResponseBytes > HeapGuard.MIN_RESPONSE_BYTES;
+        if (isNeeded != needsHeapGuard) {
+            needsHeapGuard = isNeeded;
+        }
+    }
+
+    private @Nullable Account nextInLine() {
+        for (Account account : waiting) {
+            if (account.isWithinShare(account.wantedBytes)) {
+                return account;
+            }
+        }
+        return waiting.peek();
     }
 
     private void closeStalled() {

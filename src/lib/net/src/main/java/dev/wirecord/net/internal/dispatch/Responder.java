@@ -82,7 +82,11 @@ final class Responder {
                     .report(request, 0, queued instanceof PipelineResponse.Close ? DISCONNECTED : NO_RESPONSE);
         } else {
             // Encoding reveals the size, which back pressure needs. Past the limit it would only take more memory.
-            queued = queue.hasCapacityForResponse() ? encode(request, response) : response;
+            boolean hasBacklog = !queue.hasCapacityForResponse();
+            PipelineResponse sized = hasBacklog ? response : encode(request, response);
+            queued = exceedsHeap(request, sized, hasBacklog)
+                    ? encode(request, dispatcher.responses().outOfMemory(request, sized.size()))
+                    : sized;
         }
         if (!queue.complete(request, queued)) {
             return;
@@ -94,6 +98,13 @@ final class Responder {
         } else {
             dispatcher.threads().execute(this::sendReady);
         }
+    }
+
+    /** Only concurrent handlers can add responses while their connection is paused, and a small one is no larger than an error. */
+    private boolean exceedsHeap(PipelineRequest request, PipelineResponse response, boolean hasBacklog) {
+        return response.size() > ResponseQueue.REQUEST_OVERHEAD_BYTES
+                && request.isServedConcurrently()
+                && !dispatcher.memory().canKeepResponse(response.size(), hasBacklog);
     }
 
     private PipelineResponse encode(PipelineRequest request, PipelineResponse response) {

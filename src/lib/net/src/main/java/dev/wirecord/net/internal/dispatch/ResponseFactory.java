@@ -143,6 +143,18 @@ public final class ResponseFactory {
         return error(request, KafkaError.UNKNOWN_SERVER_ERROR);
     }
 
+    /** Replaces a response for which the heap has no room. The error is not retriable, because the handler has run. */
+    PipelineResponse outOfMemory(PipelineRequest request, int size) {
+        log.log(
+                Level.WARNING,
+                "heap " + request.id().apiKey(),
+                () -> "Replaced the response of " + size + " bytes to " + request
+                        + " by UNKNOWN_SERVER_ERROR, because unsent responses have nearly filled the heap; lower maxInFlightRequests or raise the heap size",
+                null);
+        request.markFailed(Outcome.FAILED);
+        return error(request, KafkaError.UNKNOWN_SERVER_ERROR);
+    }
+
     /** Puts an error into an existing response, or closes the connection if it has no place for one. */
     PipelineResponse mark(PipelineRequest request, PipelineResponse response, KafkaError error) {
         return body(request, response)

@@ -36,6 +36,7 @@ final class ResponseQueue {
     private int served;
     private long requestBytes;
     private long responseBytes;
+    private long sendingBytes;
     private long released;
     private boolean hasSender;
     private List<Ready> sending = List.of();
@@ -153,6 +154,11 @@ final class ResponseQueue {
         }
         hasSender = !batch.isEmpty();
         sending = batch;
+        int first = hasSender ? size(batch.get(0).response()) : 0;
+        if (first > MemoryBudget.ALLOWANCE_BYTES) {
+            sendingBytes = first;
+            reportMemory();
+        }
         return batch;
     }
 
@@ -166,6 +172,7 @@ final class ResponseQueue {
 
     /** Removes the responses from {@link #next}, which the sender is done with. */
     synchronized void removeSent() {
+        sendingBytes = 0;
         for (Ready ready : sending) {
             due.remove(ready.request());
             responseBytes -= size(ready.response());
@@ -184,7 +191,7 @@ final class ResponseQueue {
     }
 
     private void reportMemory() {
-        memory.setQueued(requestBytes + responseBytes + (long) inFlight * REQUEST_OVERHEAD_BYTES);
+        memory.setQueued(requestBytes + (long) inFlight * REQUEST_OVERHEAD_BYTES, responseBytes, sendingBytes);
     }
 
     private static int size(PipelineResponse response) {

@@ -30,7 +30,7 @@ class MemoryBudgetTest {
 
     private MemoryBudget.Account holding(long bytes) {
         MemoryBudget.Account account = open();
-        account.setQueued(ALLOWANCE_BYTES + bytes);
+        account.setQueued(ALLOWANCE_BYTES + bytes, 0, 0);
         return account;
     }
 
@@ -52,11 +52,59 @@ class MemoryBudgetTest {
         Future<Boolean> later = reserve(open(), ALLOWANCE_BYTES + 1);
         assertFalse(huge.isDone());
 
-        first.setQueued(0);
+        first.setQueued(0, 0, 0);
         assertTrue(huge.get(30, SECONDS));
         assertFalse(later.isDone());
         second.endReservation();
         assertTrue(later.get(30, SECONDS));
+    }
+
+    @Test
+    void aConnectionMayUseTheWholeBudgetButLeavesHalfToTheOthers() throws Exception {
+        MemoryBudget.Account greedy = holding(900);
+        assertTrue(reserve(greedy, 100).get(30, SECONDS));
+        greedy.setQueued(ALLOWANCE_BYTES + 1000, 0, 0);
+        greedy.endReservation();
+        Future<Boolean> more = reserve(greedy, 100);
+
+        MemoryBudget.Account other = open();
+        assertTrue(reserve(other, ALLOWANCE_BYTES + 500).get(30, SECONDS));
+        Future<Boolean> third = reserve(open(), ALLOWANCE_BYTES + 1);
+        assertFalse(third.isDone());
+
+        other.endReservation();
+        assertTrue(third.get(30, SECONDS));
+        assertFalse(more.isDone());
+        greedy.setQueued(ALLOWANCE_BYTES + 800, 0, 0);
+        assertTrue(more.get(30, SECONDS));
+    }
+
+    @Test
+    void waitingResponsesPauseOnlyTheConnectionsThatHoldThem() throws Exception {
+        MemoryBudget.Account first = open();
+        MemoryBudget.Account second = open();
+        first.setQueued(0, 1_000_000, 0);
+        second.setQueued(0, 1_000_000, 0);
+        Future<Boolean> paused = reserve(first, 1);
+
+        MemoryBudget.Account other = open();
+        assertTrue(reserve(other, ALLOWANCE_BYTES + 1000).get(30, SECONDS));
+        other.endReservation();
+        assertFalse(paused.isDone());
+        first.setQueued(ALLOWANCE_BYTES, 0, 0);
+        assertTrue(paused.get(30, SECONDS));
+    }
+
+    @Test
+    void responsesThatAreBeingWrittenPauseAllConnections() throws Exception {
+        MemoryBudget.Account first = open();
+        first.setQueued(0, 1_000_000, 1_000_000);
+        open().setQueued(0, 1_000_000, 1_000_000);
+        Future<Boolean> paused = reserve(open(), ALLOWANCE_BYTES + 1);
+        assertFalse(paused.isDone());
+
+        first.setQueued(0, 0, 0);
+        assertTrue(paused.get(30, SECONDS));
     }
 
     @Test
@@ -66,7 +114,7 @@ class MemoryBudgetTest {
         Future<Boolean> small = reserve(account, 100);
         assertFalse(small.isDone());
 
-        account.setQueued(ALLOWANCE_BYTES - 100);
+        account.setQueued(ALLOWANCE_BYTES - 100, 0, 0);
         assertTrue(small.get(30, SECONDS));
     }
 
@@ -80,7 +128,7 @@ class MemoryBudgetTest {
         closed.close();
         assertFalse(first.get(30, SECONDS));
         holder.close();
-        holder.setQueued(ALLOWANCE_BYTES + 1000);
+        holder.setQueued(ALLOWANCE_BYTES + 1000, 0, 0);
         assertTrue(second.get(30, SECONDS));
     }
 
@@ -89,7 +137,7 @@ class MemoryBudgetTest {
     void onlyAHolderWhoseClientStallsIsDisconnected(boolean isWriting) throws Exception {
         MemoryBudget.Account holder = holding(1000);
         holding(0).reading.begin();
-        Future<Boolean> waiting = reserve(open(), ALLOWANCE_BYTES + 1);
+        Future<Boolean> waiting = reserve(open(), ALLOWANCE_BYTES + 501);
         assertThrows(TimeoutException.class, () -> waiting.get(100, MILLISECONDS));
         assertEquals(List.of(), aborted);
 

@@ -1,0 +1,86 @@
+package dev.wirecord.net.internal.dispatch;
+
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Detects that unsent responses are about to exhaust the heap. Back pressure cannot prevent that, because the size of a response
+ * is unknown until its handler has run. Thread-safe.
+ *
+ * <p>The JVM's free memory counts garbage as used. When it is low, the guard allocates a softly referenced reserve. The JVM clears
+ * that before it would throw OutOfMemoryError, so the heap is nearly full exactly if the reserve cannot be completed.
+ */
+final class HeapGuard {
+    private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+    /** Below this total, responses are not what fills the heap. */
+    static final long MIN_RESPONSE_BYTES = MAX_HEAP_BYTES / 16;
+
+    /** Small enough to need no contiguous free space. */
+    private static final int CHUNK_BYTES = 32 << 10;
+
+    /** How long a measured limit applies, because measuring it takes full collections. */
+    private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private SoftReference<List<byte[]>> reserve = new SoftReference<>(null);
+    private long limitBytes;
+    private long limitEnd = System.nanoTime();
+
+    /**
+     * Returns whether a response leaves enough heap for the handlers that are still running.
+     *
+     * @param heldBytes the size of all other unsent responses
+     * @param hasBacklog false lets the response use a part of the reserve
+     */
+    synchronized boolean canKeep(int size, long heldBytes, boolean hasBacklog) {
+        // A response takes a multiple of its size while it is built and encoded.
+        long reserveBytes = Math.min(Math.max(MAX_HEAP_BYTES / 16, 3L * size), MAX_HEAP_BYTES / 4);
+        if (System.nanoTime() - limitEnd >= 0) {
+            long missing = freeBytes() >= 2 * reserveBytes ? 0 : fillReserve(reserveBytes);
+            if (missing == 0) {
+                return true;
+            }
+            limitBytes = heldBytes - missing;
+            limitEnd = System.nanoTime() + LIMIT_NANOS;
+        }
+        return heldBytes + size <= limitBytes + (hasBacklog ? 0 : reserveBytes / 2);
+    }
+
+    private static long freeBytes() {
+        Runtime runtime = Runtime.getRuntime();
+        return MAX_HEAP_BYTES - runtime.totalMemory() + runtime.freeMemory();
+    }
+
+    /** Grows the reserve, and returns how many of the bytes the heap could not provide. */
+    private long fillReserve(long bytes) {
+        if (reserve.get() == null) {
+            // The JVM also clears references that have not been used for a while, so that proves nothing yet.
+            // The list never grows, because it is strongly reachable while it does.
+            reserve = new SoftReference<>(new ArrayList<>((int) (MAX_HEAP_BYTES / 4 / CHUNK_BYTES) + 1));
+        }
+        long missing = bytes;
+        for (long size = reserveSize(); size >= 0; size = reserveSize()) {
+            missing = bytes - size;
+            if (missing <= 0) {
+                return 0;
+            }
+            addToReserve(new byte[CHUNK_BYTES]);
+        }
+        return missing;
+    }
+
+    /** Returns -1 if the reserve has been cleared. No caller may hold the list while it allocates a chunk. */
+    private long reserveSize() {
+        List<byte[]> chunks = reserve.get();
+        return chunks == null ? -1 : (long) chunks.size() * CHUNK_BYTES;
+    }
+
+    private void addToReserve(byte[] chunk) {
+        List<byte[]> chunks = reserve.get();
+        if (chunks != null) {
+            chunks.add(chunk);
+        }
+    }
+}

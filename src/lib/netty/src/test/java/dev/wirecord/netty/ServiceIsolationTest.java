@@ -1,0 +1,179 @@
+package dev.wirecord.netty;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.net.KafkaServer;
+import dev.wirecord.net.KafkaServerBuilder;
+import dev.wirecord.net.filter.Filter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Clients of a {@link KafkaServer#service} whose requests or responses pile up behind a stuck call. */
+class ServiceIsolationTest extends SocketFixture {
+
+    enum Step {
+        /** Responds at once. */
+        RESPOND,
+        /** Responds after {@link #RUN}. */
+        QUEUE,
+        /** Responds after {@link #RELEASE}. */
+        STICK,
+        RUN,
+        RELEASE
+    }
+
+    @KafkaMessage(apiKey = 10_040, type = MessageType.REQUEST, versions = "0", flexible = "0+")
+    record ReportRequest(Step step, ByteBuffer upload, int size) implements KafkaRequest<ReportResponse> {}
+
+    @KafkaMessage(apiKey = 10_040, type = MessageType.RESPONSE, versions = "0", flexible = "0+")
+    record ReportResponse(KafkaError error, int started, ByteBuffer report) {}
+
+    /** A service that its clients control, so that it can run in another JVM. */
+    static final class Reports {
+        private final CompletableFuture<Boolean> run = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> release = new CompletableFuture<>();
+        private final AtomicInteger started = new AtomicInteger();
+
+        KafkaServerBuilder builder() {
+            return KafkaServer.service()
+                    .filterTimeout(Duration.ofMinutes(4))
+                    .filter(Filter.serve(
+                            ReportRequest.class,
+                            (request, context) -> start(request.step())
+                                    .thenApply(done -> new ReportResponse(
+                                            KafkaError.NONE, started.get(), ByteBuffer.allocate(request.size())))));
+        }
+
+        private CompletableFuture<Boolean> start(Step step) {
+            started.addAndGet(step == Step.QUEUE ? 1 : 0);
+            return switch (step) {
+                case RESPOND -> completedFuture(true);
+                case QUEUE -> run;
+                case STICK -> release;
+                case RUN -> completedFuture(run.complete(true));
+                case RELEASE -> completedFuture(release.complete(true));
+            };
+        }
+
+        public static void main(String[] arguments) throws IOException {
+            try (KafkaServer server = new Reports().builder().start()) {
+                System.out.println(server.address());
+                System.in.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+    }
+
+    private static CompletableFuture<ReportResponse> send(KafkaConnection client, Step step, int upload, int size) {
+        return client.send(new ReportRequest(step, ByteBuffer.allocate(upload), size));
+    }
+
+    private static <T> T get(Future<T> future) throws Exception {
+        return future.get(TIMEOUT_SECONDS, SECONDS);
+    }
+
+    private static KafkaConnection open(String address) {
+        return KafkaConnection.to(address).requestTimeout(Duration.ofMinutes(4)).open();
+    }
+
+    @Test
+    void uploadsBehindAStuckCallDoNotDelayAnotherConnection() throws Exception {
+        Reports reports = new Reports();
+        try (KafkaServer server =
+                        reports.builder().maxTotalInFlightBytes(1_000_000).start();
+                KafkaConnection importer = open(server.address());
+                KafkaConnection other = open(server.address())) {
+            List<Future<ReportResponse>> uploads = new ArrayList<>();
+            for (int i = 0; i < 10; i++) {
+                uploads.add(send(importer, Step.QUEUE, 200_000, 0));
+            }
+            await("the whole budget in use", () -> reports.started.get() >= 5);
+
+            assertEquals(5, get(send(other, Step.RESPOND, 200_000, 0)).started());
+            get(send(other, Step.RUN, 0, 0));
+            for (Future<ReportResponse> upload : uploads) {
+                assertEquals(KafkaError.NONE, get(upload).error());
+            }
+        }
+    }
+
+    /** The heap has 64 MiB, so 2 x 90 reports of 250 KB take two thirds of it, and 2 x 200 do not fit. */
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"G1, 90, true", "G1, 200, false", "Serial, 90, true", "Serial, 200, false"})
+    void responsesAreReplacedOnlyIfTheyDoNotFitTheHeap(
+            String collector, int count, boolean fits, @TempDir Path directory) throws Exception {
+        Path log = directory.resolve("log");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx64m",
+                        "-XX:+Use" + collector + "GC",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Reports.class.getName())
+                .redirectError(log.toFile())
+                .start();
+        try {
+            String address = process.inputReader(StandardCharsets.UTF_8).readLine();
+            List<KafkaError> errors = requestReports(address, count);
+
+            assertEquals(fits, !errors.contains(KafkaError.UNKNOWN_SERVER_ERROR));
+            assertEquals(fits, !Files.readString(log).contains("nearly filled the heap"));
+            assertTrue(errors.stream().filter(KafkaError.NONE::equals).count() >= 180);
+            assertFalse(KafkaError.UNKNOWN_SERVER_ERROR.isRetriable());
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static List<KafkaError> requestReports(String address, int count) throws Exception {
+        try (KafkaConnection first = open(address);
+                KafkaConnection second = open(address);
+                KafkaConnection other = open(address)) {
+            List<CompletableFuture<KafkaError>> errors = new ArrayList<>();
+            for (KafkaConnection client : List.of(first, second)) {
+                errors.add(send(client, Step.STICK, 0, 0).thenApply(ReportResponse::error));
+                for (int i = 0; i < count; i++) {
+                    errors.add(send(client, Step.QUEUE, 0, 250_000).thenApply(ReportResponse::error));
+                }
+            }
+            await("all handlers", () -> send(other, Step.RESPOND, 0, 0).join().started() == 2 * count);
+            get(send(other, Step.RUN, 0, 0));
+
+            // A third client is neither paused nor failed.
+            assertEquals(
+                    250_000,
+                    get(send(other, Step.RESPOND, 100_000, 250_000)).report().remaining());
+            get(send(other, Step.RELEASE, 0, 0));
+            get(CompletableFuture.allOf(errors.toArray(CompletableFuture<?>[]::new)));
+            assertEquals(
+                    250_000, get(send(first, Step.RESPOND, 0, 250_000)).report().remaining());
+            return errors.stream().map(CompletableFuture::join).toList();
+        }
+    }
+}
