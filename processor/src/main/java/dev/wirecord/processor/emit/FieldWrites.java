@@ -3,6 +3,7 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.ClassAccess.Mode;
 import dev.wirecord.processor.model.ClassAccess.Write;
@@ -78,16 +79,42 @@ final class FieldWrites {
                 argument = CodeBlock.of("$N", copy);
             }
             write(code, component, argument);
-            String flag = methods.locals().flagOf(component);
             CodeBlock hasValue = hasValue(component, argument);
+            if (isCheckedOnce(component)) {
+                List<CodeBlock> isDifferent = new ArrayList<>(presence(component));
+                isDifferent.add(CodeBlock.of("$L != $L", methods.value(component), argument));
+                conditions.add(
+                        isComparedByValue(component)
+                                ? CodeBlock.of("!($L)", and(isDifferent))
+                                : CodeBlock.of("(!($L) || $L)", and(isDifferent), hasValue));
+                continue;
+            }
+            String flag = methods.locals().flagOf(component);
             code.addStatement("boolean $N = $L", flag, and(presence(component), hasValue));
             conditions.add(CodeBlock.of("(!$N || $L)", flag, hasValue));
         }
         return code.addStatement("$N = $L", isIntact, and(conditions)).build();
     }
 
+    /**
+     * Returns whether a scalar is compared only at the end. C2 cannot compile the factory of a wide class, so each comparison
+     * costs time there. A setter that changes its own argument then causes a needless, but harmless, second start.
+     */
+    private boolean isCheckedOnce(String component) {
+        FieldModel field = methods.struct().field(component);
+        return methods.struct().isWide()
+                && field != null
+                && !field.isArray()
+                && (field.carrier() == Carrier.VALUE
+                        || (field.struct() != null && field.struct().isScalar()));
+    }
+
+    private boolean isComparedByValue(String component) {
+        return methods.type(component).isPrimitive() || methods.keepsInitializer(component);
+    }
+
     private CodeBlock hasValue(String component, CodeBlock argument) {
-        if (methods.type(component).isPrimitive() || methods.keepsInitializer(component)) {
+        if (isComparedByValue(component)) {
             return CodeBlock.of("$L == $L", methods.value(component), argument);
         }
         return MutableValues.isCollection(methods.type(component))
