@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Sets the number that identifies an enum constant, or a case of a sealed interface, on the wire. Names and
+ * Sets the number that identifies an enum constant, or a case of a sealed interface or class, on the wire. Names and
  * declaration order do not affect the bytes.
  *
  * <p>Enum codes are distinct numbers that fit an int8, or the type set with {@link KafkaEnum}. The codes of a sealed

@@ -24,13 +24,14 @@ import java.lang.annotation.Target;
  * record Order(Long id, String source, int count, @KafkaField(tag = 0) String note) {}
  * }</pre>
  *
- * <p>For several event types in one topic, annotate a sealed interface of records or classes; unless it is stored by name, each needs a {@link KafkaCode}. Its schema
- * and bytes are those of a record with one required component, {@code value}, of that interface.
+ * <p>For several event types in one topic, annotate a sealed interface or sealed abstract class; unless it is stored by name, each case needs a {@link KafkaCode}. Its schema
+ * and bytes are those of a record with one required component, {@code value}, of that type.
  *
  * <p>An event may be or contain a concrete class, such as a bean or a Lombok class. Its non-static, non-transient fields,
  * including inherited ones, are encoded like the components of a record, in the order of their names in the schema. They
  * are read with getters, and set with setters or a constructor whose parameters have their names. Decoding sets every
- * field, also to null, and creates mutable collections. Encoding rejects an instance of a subclass.
+ * field, also to null, and creates mutable collections. A final field must be a parameter, a mutable collection or a
+ * constant. Encoding rejects an instance of a subclass.
  *
  * <p>The outermost annotation decides the bytes of a record. An event must not be a part of a {@link KafkaMessage}.
  *

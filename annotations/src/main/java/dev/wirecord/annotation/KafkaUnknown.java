@@ -11,7 +11,8 @@ import java.lang.annotation.Target;
  * MalformedMessageException}.
  *
  * <p>On an enum constant, the value is lost, so the constant cannot be written; {@code OpenEnum} keeps it. On a record of a sealed interface, the
- * record's only component is {@code TaggedFields}; it keeps the unknown case and can be written again.
+ * record's only component is {@code TaggedFields}; it keeps the unknown case and can be written again. A class
+ * declares one such field, with a getter, and a constructor that takes only that field.
  *
  * <pre>{@code
  * enum Status { @KafkaCode(0) NEW, @KafkaCode(1) PAID, @KafkaUnknown UNKNOWN }

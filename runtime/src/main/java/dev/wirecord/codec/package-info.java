@@ -11,7 +11,7 @@
  * <p>Only generated code needs {@link dev.wirecord.codec.CodecProvider}, {@link dev.wirecord.codec.CodecEntries},
  * {@link dev.wirecord.codec.Conversions}, {@link dev.wirecord.codec.TimeConversions},
  * {@link dev.wirecord.codec.ScalarStructs}, {@link dev.wirecord.codec.EnumCodec},
- * {@link dev.wirecord.codec.ClassValues} and
+ * {@link dev.wirecord.codec.ClassValues}, {@link dev.wirecord.codec.FieldRestorer} and
  * {@link dev.wirecord.codec.SealedCases}.
  */
 package dev.wirecord.codec;

@@ -71,6 +71,18 @@ class MigrationPageTest {
     }
 
     @Test
+    void aTestRunsTheDryRun() {
+        Cart cart = CART;
+        // tag::manual[]
+        DryRunSerializer<Cart> dryRun = DryRunSerializer.of(Cart.class, jsonSerializer);
+        dryRun.serialize("carts", cart);
+
+        assertEquals(List.of(), dryRun.findings());
+        // end::manual[]
+        assertEquals(1, dryRun.checkedValues());
+    }
+
+    @Test
     void avroIsConverted() {
         Deserializer<AvroCart> avroDeserializer =
                 (topic, data) -> new AvroCart(new String(data, 6, data[5] / 2, UTF_8));
