@@ -21,7 +21,7 @@ def migration = new File(basedir, '../../../../site/guide/11-migration.md').text
 def blocks = { language -> (migration =~ /(?s)```${language}\n(.*?)```/).collect { it[1] } }
 def event = new File(basedir, 'src/main/java/com/example/OrderEvent.java').text
 assert event.replaceAll(/\s/, '').endsWith(blocks('java')[0].replaceAll(/\s/, ''))
-assert blocks('properties') == ['read', 'fallback', 'write']
+assert blocks('properties') == ['read', 'fallback', 'dryrun', 'write']
         .collect { new File(basedir, "src/main/resources/billing-${it}.properties").text }
 
 // Chapter 4 shows the Lombok event of which a consumer has a smaller copy.

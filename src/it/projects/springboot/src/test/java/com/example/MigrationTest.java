@@ -34,6 +34,7 @@ class MigrationTest {
     private enum Step {
         JSON,
         READ_BOTH("read", "fallback"),
+        DRY_RUN("read", "fallback", "dryrun"),
         WRITE_WIRECORD("read", "fallback", "write"),
         NO_FALLBACK("read", "write");
 
@@ -69,7 +70,7 @@ class MigrationTest {
         start(Step.JSON);
         start(Step.READ_BOTH);
         exchange();
-        replaceOldest(Step.READ_BOTH);
+        replaceOldest(Step.DRY_RUN);
         replaceOldest(Step.WRITE_WIRECORD);
         exchange();
         replaceOldest(Step.WRITE_WIRECORD);
