@@ -14,7 +14,7 @@ class Input {
             @KafkaField(adapter = Untyped.class) Locale untyped,
             //                           ^ [AdapterMethod] Adapter Input.Untyped has no toWire with a supported return type, such as String, long or a record. Declare `static String toWire(Locale value)` and `static Locale fromWire(String wire)` in it.
             @KafkaField(adapter = Hidden.class) Locale hidden) {}
-            //                          ^ [RecordOutOfReach] fromWire is private, and generated code cannot use it. Remove `private` from fromWire.
+            //                          ^ [RecordOutOfReach] Generated code cannot use fromWire, because it is private. Remove `private` from fromWire.
 
     interface Empty {}
 

@@ -6,10 +6,10 @@ import dev.wirecord.annotation.MessageType;
 class Input {
 
     @KafkaMessage(type = MessageType.REQUEST, versions = "0-4")
-    //                              ^ [ApiKeyMissing] A message of type REQUEST has an API key, and none is given. Add `apiKey = ` with its number.
+    //                              ^ [ApiKeyMissing] A REQUEST requires `apiKey`. Add it with the number of the API.
     record QuotaRequest(int timeoutMs) {}
 
     @KafkaMessage(apiKey = -1, type = MessageType.COORDINATOR_KEY, versions = "0")
-    //                     ^ [ApiKeyMissing] A message of type COORDINATOR_KEY has an API key, and none is given. Add `apiKey = ` with its number.
+    //                     ^ [ApiKeyMissing] A COORDINATOR_KEY requires `apiKey`. Add it with the number of the API.
     record QuotaKey(int id) {}
 }

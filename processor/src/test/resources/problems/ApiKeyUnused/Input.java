@@ -6,10 +6,10 @@ import dev.wirecord.annotation.MessageType;
 class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.DATA, versions = "0-4")
-    //                     ^ [ApiKeyUnused] A message of type DATA has no API key, and 900 is given. Remove `apiKey`.
+    //                     ^ [ApiKeyUnused] A DATA message must not have `apiKey`, but has 900. Remove `apiKey`.
     record Quota(int timeoutMs) {}
 
     @KafkaMessage(type = MessageType.HEADER, apiKey = 0, versions = "0-4")
-    //                                                ^ [ApiKeyUnused] A message of type HEADER has no API key, and 0 is given. Remove `apiKey`.
+    //                                                ^ [ApiKeyUnused] A HEADER message must not have `apiKey`, but has 0. Remove `apiKey`.
     record QuotaHeader(int id) {}
 }

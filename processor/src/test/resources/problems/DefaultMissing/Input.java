@@ -13,11 +13,11 @@ class Input {
             @KafkaField(versions = "1+") Line line,
             //                     ^ [DefaultMissing] line can be absent on the wire, but has no default: Status has no constant with code 0. Declare it as Optional<Input.Line> or, if the field was released, keep it in all versions.
             @KafkaField(versions = "1+", defaultValue = "PAYED") Status misspelled,
-            //                                          ^ [DefaultUnreadable] "PAYED" is not a default for misspelled: the constants with a code are PAID. Restore the released default, or for a new field correct or remove `defaultValue`.
+            //                                          ^ [DefaultUnreadable] "PAYED" is not a valid default for misspelled: the constants with a code are PAID. Restore the released default, or for a new field correct or remove `defaultValue`.
             @KafkaField(defaultValue = "30s") java.time.Duration timeout,
-            //                         ^ [DefaultUnreadable] "30s" is not a default for timeout: expected a number of milliseconds, or ISO-8601 text such as "PT30S". Restore the released default, or for a new field correct or remove `defaultValue`.
+            //                         ^ [DefaultUnreadable] "30s" is not a valid default for timeout: expected a number of milliseconds, or ISO-8601 text such as "PT30S". Restore the released default, or for a new field correct or remove `defaultValue`.
             @KafkaField(defaultValue = "9.99") java.math.BigDecimal total) {}
-            //                         ^ [DefaultUnreadable] "9.99" is not a default for total: a BigDecimal is a struct, whose default is "0" or "null". Restore the released default, or for a new field correct or remove `defaultValue`.
+            //                         ^ [DefaultUnreadable] "9.99" is not a valid default for total: a BigDecimal is a struct, whose default is "0" or "null". Restore the released default, or for a new field correct or remove `defaultValue`.
 
     record Line(Status status) {}
 

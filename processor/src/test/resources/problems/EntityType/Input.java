@@ -11,12 +11,12 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(
             @KafkaField(entityType = EntityType.BROKER_ID) String name,
-            //                                 ^ [EntityType] `entityType = BROKER_ID` belongs on int32, and name is a String. Remove it.
+            //                                 ^ [EntityType] `entityType = BROKER_ID` requires the type int32, but name is a String. Remove it.
             @KafkaField(entityType = EntityType.TOPIC_NAME) List<Integer> topics,
-            //                                 ^ [EntityType] `entityType = TOPIC_NAME` belongs on string, and topics is a List<Integer>. Remove it.
+            //                                 ^ [EntityType] `entityType = TOPIC_NAME` requires the type string, but topics is a List<Integer>. Remove it.
             @KafkaField(entityType = EntityType.TOPIC_NAME) List<String> allowed,
             @KafkaField(entityType = EntityType.GROUP_ID) Entry entry) {}
-            //                                 ^ [EntityType] `entityType = GROUP_ID` belongs on string, and entry is an Input.Entry. Remove it.
+            //                                 ^ [EntityType] `entityType = GROUP_ID` requires the type string, but entry is an Input.Entry. Remove it.
 
     record Entry(int id) {}
 }

@@ -9,9 +9,9 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(
             int timeout$ms,
-            //  ^ [FieldName] "Timeout$ms" is not a name that Kafka has for fields. Write `@KafkaField(name = "TimeoutMs")`.
+            //  ^ [FieldName] The name of a field must be ASCII letters and digits, starting with a letter, but was "Timeout$ms". Write `@KafkaField(name = "TimeoutMs")`.
             @KafkaField(name = "3rd party") int thirdParty,
-            //                 ^ [FieldName] "3rd party" is not a name that Kafka has for fields. Write `name = "Name"`.
+            //                 ^ [FieldName] The name of a field must be ASCII letters and digits, starting with a letter, but was "3rd party". Write `name = "Name"`.
             @KafkaField(versions = "1+") int größe$) {}
-         // ^ [FieldName] "Grosse$" is not a name that Kafka has for fields. Write `name = "Grosse"`.
+         // ^ [FieldName] The name of a field must be ASCII letters and digits, starting with a letter, but was "Grosse$". Write `name = "Grosse"`.
 }

@@ -7,7 +7,7 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(int timeoutMs, Entry entry) {}
- // ^ [GeneratedNameTaken] There is a class Input_QuotaRequestCodec already, and the processor generates one for QuotaRequest. Rename one of the two.
+ // ^ [GeneratedNameTaken] The processor must generate the class Input_QuotaRequestCodec for QuotaRequest, but a class with that name already exists. Rename one of the two.
 
     record Entry(String key) {}
 }

@@ -9,7 +9,7 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
     record QuotaRequest(
             int third,
-            //  ^ [LockFieldMoved] third has another position in versions 0-4, which are locked. Move it back after second; only tagged fields and fields of new versions can go anywhere. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or delete the block to start again.
+            //  ^ [LockFieldMoved] third was moved, but versions 0-4 are locked. Move it back after second; only tagged fields and fields of new versions can have any position. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or delete the block to start again.
             int first,
             @KafkaField(versions = "3+", tag = 1) int tagged2,
             int second,

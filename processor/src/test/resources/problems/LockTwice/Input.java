@@ -7,5 +7,5 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(int size) {}
- // ^ [LockTwice] Line 5 of wire.lock locks org.example.Input.QuotaRequest a second time, as merges leave it. Keep the one that covers all released versions.
+ // ^ [LockTwice] Line 5 of wire.lock is a duplicate of org.example.Input.QuotaRequest, probably from a merge. Keep the one that covers all released versions.
 }

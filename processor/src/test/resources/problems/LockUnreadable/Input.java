@@ -7,5 +7,5 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(int size) {}
- // ^ [LockUnreadable] Line 3 of wire.lock is not one of a wire lock: "Size int32". Correct it, or restore the file from version control.
+ // ^ [LockUnreadable] Line 3 of wire.lock is malformed: "Size int32". Correct it, or restore the file from version control.
 }

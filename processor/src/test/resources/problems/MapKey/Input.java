@@ -9,7 +9,7 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
     record QuotaRequest(@KafkaField(mapKey = true) int id, List<Entry> entries) {}
-    //                                       ^ [MapKey] id cannot be a map key: the message itself is in no list. Remove `mapKey`.
+    //                                       ^ [MapKey] id cannot be a map key: it is a field of the message, and not of a list element. Remove `mapKey`.
 
     record Entry(
             @KafkaField(mapKey = true) int allowed,

@@ -10,7 +10,7 @@ class Input {
     record QuotaRequest(
             int timeoutMs,
             @KafkaField(name = "TimeoutMs") int first,
-            //                 ^ [MemberNameTaken] "TimeoutMs" is already the name of timeoutMs. Write another `name`.
+            //                 ^ [MemberNameTaken] The name "TimeoutMs" is already used by timeoutMs. Give one of the two another `name`.
             @KafkaField(name = "timeoutMs") int second) {}
-            //                 ^ [MemberNameTaken] "timeoutMs" is already the name of timeoutMs. Write another `name`.
+            //                 ^ [MemberNameTaken] The name "timeoutMs" is already used by timeoutMs. Give one of the two another `name`.
 }

@@ -9,6 +9,6 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(
             @KafkaField(versions = "2+", nullable = "0-1") String name,
-            //                                      ^ warning [NullableNever] Nullable 0-1 has no version in common with the field's versions, 2+. Remove `nullable`. Write "2+" only if those versions are unreleased.
+            //                                      ^ warning [NullableNever] `nullable` has no effect, because it is "0-1", but the field has versions 2+. Remove `nullable`. Write "2+" only if those versions are unreleased.
             @KafkaField(versions = "0-2", nullable = "2+") String overlapping) {}
 }

@@ -10,8 +10,8 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(
             @KafkaField(nullable = "0+") int timeoutMs,
-            //                     ^ [PrimitiveNullable] timeoutMs is an int and cannot be null. Remove `nullable`. To allow null in an unreleased field, keep it and change the type to Integer.
+            //                     ^ [PrimitiveNullable] timeoutMs is an int, which cannot be null. Remove `nullable`. To allow null in an unreleased field, keep it and change the type to Integer.
             @KafkaField(versions = "1+", nullable = "1+") boolean all,
-            //                                      ^ [PrimitiveNullable] all is a boolean and cannot be null. Remove `nullable`. To allow null in an unreleased field, keep it and change the type to Boolean.
+            //                                      ^ [PrimitiveNullable] all is a boolean, which cannot be null. Remove `nullable`. To allow null in an unreleased field, keep it and change the type to Boolean.
             @KafkaField(nullable = "0+") List<Integer> allowed) {}
 }

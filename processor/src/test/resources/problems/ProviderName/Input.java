@@ -7,5 +7,5 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(int timeoutMs) {}
- // ^ [ProviderName] "org.example.2nd-provider" is not the name of a class. Write `-Awirecord.provider=org.example.Input_QuotaRequestCodecProvider`.
+ // ^ [ProviderName] wirecord.provider must be a class name, but was "org.example.2nd-provider". Write `-Awirecord.provider=org.example.Input_QuotaRequestCodecProvider`.
 }

@@ -5,5 +5,5 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(int timeoutMs) {}
- // ^ [ProviderPackage] QuotaRequest is in no package, and the provider org.example.Codecs is in one, so it cannot list the record. Write `package` and a name above the record, or `-Awirecord.provider=Codecs`.
+ // ^ [ProviderPackage] QuotaRequest is in the unnamed package, which the provider org.example.Codecs cannot import. Move the record into a package, or write `-Awirecord.provider=Codecs`.
 }

@@ -3,5 +3,5 @@ package org.example.other;
 public class Base {
 
     protected record Part(int id) {}
-    //        ^ [RecordOutOfReach] Part is protected in another package, and generated code cannot use it. Make Part public.
+    //        ^ [RecordOutOfReach] Generated code cannot use Part, because it is protected in another package. Make Part public.
 }

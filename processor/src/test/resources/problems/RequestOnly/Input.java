@@ -7,7 +7,7 @@ import dev.wirecord.codec.KafkaRequest;
 class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.RESPONSE, versions = "0", listeners = {"broker", "controller"})
-    //                                                                                   ^ [RequestOnly] `listeners` belongs to requests, and this is a message of type RESPONSE. Remove it.
+    //                                                                                   ^ [RequestOnly] `listeners` applies only to a REQUEST, but the type of this message is RESPONSE. Remove it.
     record QuotaResponse(int timeoutMs) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0", latestVersionUnstable = true)
@@ -15,5 +15,5 @@ class Input {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Answered(int id) implements KafkaRequest<QuotaResponse> {}
- // ^ [RequestOnly] `KafkaRequest` belongs to requests, and this is a message of type DATA. Remove it.
+ // ^ [RequestOnly] `KafkaRequest` applies only to a REQUEST, but the type of this message is DATA. Remove it.
 }

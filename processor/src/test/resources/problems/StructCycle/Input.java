@@ -12,9 +12,9 @@ class Input {
     record Node(
             String name,
             List<Node> children,
-            //         ^ [StructCycle] Node contains itself through children, and Kafka's schemas have no recursion. Remove the component, or give it an adapter that encodes the nested value as bytes and limits the depth.
+            //         ^ [StructCycle] Node contains itself through children, but Kafka's schemas cannot be recursive. Remove the component, or give it an adapter that encodes the nested value as bytes and limits the depth.
             Link next) {}
 
     record Link(Node target) {}
-    //               ^ [StructCycle] Node contains itself through target, and Kafka's schemas have no recursion. Remove the component, or give it an adapter that encodes the nested value as bytes and limits the depth.
+    //               ^ [StructCycle] Node contains itself through target, but Kafka's schemas cannot be recursive. Remove the component, or give it an adapter that encodes the nested value as bytes and limits the depth.
 }

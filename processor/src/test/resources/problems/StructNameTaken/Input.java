@@ -21,13 +21,13 @@ class Input {
     }
 
     @KafkaStruct(name = "Entry")
-    //                  ^ [StructNameTaken] org.example.Input.First.Entry and org.example.Input.Named are both named Entry in this message, capitals aside. Write `@KafkaStruct(name = ...)` on org.example.Input.Named.
+    //                  ^ [StructNameTaken] org.example.Input.First.Entry and org.example.Input.Named are both named Entry in this message, ignoring case. Write `@KafkaStruct(name = ...)` on org.example.Input.Named.
     record Named(int id) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Quota(Limit limit) {}
 
     @KafkaStruct(name = "Quota")
-    //                  ^ [StructNameTaken] org.example.Input.Quota and org.example.Input.Limit are both named Quota in this message, capitals aside. Write `@KafkaStruct(name = ...)` on org.example.Input.Limit.
+    //                  ^ [StructNameTaken] org.example.Input.Quota and org.example.Input.Limit are both named Quota in this message, ignoring case. Write `@KafkaStruct(name = ...)` on org.example.Input.Limit.
     record Limit(int id) {}
 }

@@ -9,6 +9,6 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
     record QuotaRequest(
             @KafkaField(tagged = "3+") String rackId,
-            //                   ^ [TagMissing] Tagged 3+ needs a tag, and none is given. Restore the released attributes, or for a new field add `tag = 1`.
+            //                   ^ [TagMissing] A field that is tagged in versions 3+ requires `tag`. Restore the released attributes, or for a new field add `tag = 1`.
             @KafkaField(versions = "3+", tag = 0) String hostName) {}
 }

@@ -8,5 +8,5 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
     record QuotaRequest(TaggedFields first, int id, TaggedFields second) {}
-    //                                                           ^ [TaggedFieldsTwice] QuotaRequest has two components of type TaggedFields, and a struct has one tag section. Remove one.
+    //                                                           ^ [TaggedFieldsTwice] QuotaRequest must have at most one component of type TaggedFields. Remove the others.
 }

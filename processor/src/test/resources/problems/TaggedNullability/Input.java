@@ -9,6 +9,6 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
     record QuotaRequest(
             @KafkaField(versions = "1+", tag = 0, nullable = "2+") String rackId,
-            //                                               ^ [TaggedNullability] rackId may be null in some of its tagged versions and not in others. Keep the released nullability, and add a field with a new tag if it must change. Write `nullable = "1+"` only if that changes no released version.
+            //                                               ^ [TaggedNullability] rackId must be nullable in all of its tagged versions or in none. Keep the released nullability, and add a field with a new tag if it must change. Write `nullable = "1+"` only if that changes no released version.
             @KafkaField(versions = "0+", tagged = "2+", tag = 1, nullable = "2+") String allowed) {}
 }

@@ -11,7 +11,7 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
     record QuotaRequest(
             @KafkaField(tag = 0) Records records,
-            //                ^ [TaggedType] records holds record batches, and Kafka does not tag those. Remove `tag` and `tagged` only if the field was released without them or its versions are unreleased; otherwise declare it as a plain ByteBuffer.
+            //                ^ [TaggedType] records holds record batches, which cannot be tagged. Remove `tag` and `tagged` only if the field was released without them or its versions are unreleased; otherwise declare it as a plain ByteBuffer.
             @KafkaField(type = WireType.RECORDS, tag = 1) byte[] raw) {}
-            //                                         ^ [TaggedType] raw holds record batches, and Kafka does not tag those. Remove `tag` and `tagged` only if the field was released without them or its versions are unreleased; otherwise declare it as a plain ByteBuffer.
+            //                                         ^ [TaggedType] raw holds record batches, which cannot be tagged. Remove `tag` and `tagged` only if the field was released without them or its versions are unreleased; otherwise declare it as a plain ByteBuffer.
 }

@@ -1,5 +1,7 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.ClassProblem;
 import dev.wirecord.processor.diagnostic.Diagnostics;
@@ -117,8 +119,16 @@ final class LockSession {
                     message.model(),
                     message.declaration(),
                     Math.min(own, limit),
-                    name -> environment.getElementUtils().getTypeElement(name) != null);
+                    name -> environment.getElementUtils().getTypeElement(name) != null,
+                    this::initializer);
         });
+    }
+
+    private Initializer initializer(FieldDeclaration field) {
+        // A method reference would load javac's API under other compilers too.
+        return JavacEnvironment.unwrap(environment)
+                .map(javac -> FieldInitializers.of(field, javac))
+                .orElse(Initializer.UNKNOWN);
     }
 
     private static Map<Integer, ListedMessage> requestsByKey(List<ListedMessage> messages) {

@@ -17,12 +17,12 @@ class CompactSourceFileTest {
     @Test
     @Tag("jdk")
     void reportsMessagesAndStructs(@TempDir Path classes) {
-        String advice = " is declared in a compact source file, and generated code cannot use it. "
+        String advice = ", because it is declared in a compact source file. "
                 + "Move it and the types of its components to their own source files.";
         assertEquals(
                 List.of(
-                        "Shop.java:6: error: [RecordOutOfReach] Bill" + advice,
-                        "Shop.java:8: error: [RecordOutOfReach] Item" + advice),
+                        "Shop.java:6: error: [RecordOutOfReach] Generated code cannot use Bill" + advice,
+                        "Shop.java:8: error: [RecordOutOfReach] Generated code cannot use Item" + advice),
                 OtherJdk.require(21).run(CompactSourceFileTest.class, classes.toString()).stream()
                         .filter(line -> line.contains("error:"))
                         .toList());

@@ -103,7 +103,7 @@ class EventBuildsTest {
                 @KafkaMessage(type = MessageType.DATA, versions = "0", adapters = Years.class)
                 public record Sold(lib.Wine wine) {}
                 """));
-        assertTrue(log.contains("[RecordOutOfReach] Years is not public in another package"), log);
+        assertTrue(log.contains("[RecordOutOfReach] Generated code cannot use Years, because it is not public"), log);
     }
 
     @Test

@@ -123,7 +123,7 @@ class LockTest {
                   Gate struct 0+ flexible none
                     Id int32 0+""", locked());
         String refused = workspace.compile(source("org.example.GateLog", gate.formatted(flexible, classic, "0+")));
-        assertTrue(refused.contains("The flexible override of gate is locked as none in versions 0-2"), refused);
+        assertTrue(refused.contains("The flexible override of gate was changed from none to"), refused);
     }
 
     @Test
@@ -270,7 +270,7 @@ class LockTest {
         compile(quota("versions = \"0\"", "int size"));
         Files.writeString(lock, Files.readString(lock) + "  Size int64 0+\n");
         String log = workspace.compile(quota("versions = \"0\"", "int size"));
-        assertTrue(log.contains("[LockTwice] Line 7 of wire.lock locks Size a second time"), log);
+        assertTrue(log.contains("[LockTwice] Line 7 of wire.lock is a duplicate of Size"), log);
     }
 
     @Test

@@ -128,7 +128,7 @@ final class FieldTypeCheck implements MessageCheck {
     private static void checkMapKey(FieldDeclaration field, boolean topLevel, Diagnostics diagnostics) {
         String obstacle = null;
         if (topLevel) {
-            obstacle = "the message itself is in no list";
+            obstacle = "it is a field of the message, and not of a list element";
         } else if (KafkaTypes.carrier(field) == Carrier.PRIMITIVE_ARRAY
                 || field.type().conversion() instanceof ArrayConversion
                 || field.type().carrier() == Carrier.BYTE_ARRAY) {

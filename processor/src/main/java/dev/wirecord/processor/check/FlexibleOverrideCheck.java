@@ -17,19 +17,23 @@ final class FlexibleOverrideCheck implements MessageCheck {
         for (StructDeclaration struct : Structs.of(message)) {
             for (FieldDeclaration field : struct.fields()) {
                 if (field.flexible().value() != null) {
-                    checkField(field, flexible, diagnostics);
+                    checkField(field, message, flexible, diagnostics);
                 }
             }
         }
     }
 
-    private static void checkField(FieldDeclaration field, Versions message, Diagnostics diagnostics) {
+    private static void checkField(
+            FieldDeclaration field, MessageDeclaration declaration, Versions message, Diagnostics diagnostics) {
+        boolean isMisplaced = message.isNone()
+                && !Ranges.read(field.flexible()).orElse(Versions.NONE).isNone();
         if (!KafkaTypes.isStringOrBytes(field)) {
             diagnostics.report(
                     field.flexible().anchor(),
                     Problem.FLEXIBLE_OVERRIDE_TYPE,
                     field.component(),
-                    KafkaTypes.described(field));
+                    KafkaTypes.described(field),
+                    isMisplaced ? ". " + TagAdvice.becomeFlexible(declaration) : "");
             return;
         }
         Ranges.read(field.flexible())
@@ -39,6 +43,9 @@ final class FlexibleOverrideCheck implements MessageCheck {
                         Problem.FLEXIBLE_OVERRIDE_VERSIONS,
                         own,
                         message,
-                        message.intersect(own)));
+                        isMisplaced
+                                ? "Remove `flexible` here. " + TagAdvice.becomeFlexible(declaration)
+                                : "Restore the released attributes, or for a new field write \""
+                                        + message.intersect(own) + "\""));
     }
 }

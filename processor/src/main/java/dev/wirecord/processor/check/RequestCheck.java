@@ -42,7 +42,7 @@ final class RequestCheck implements MessageCheck {
             return null;
         }
         if (response.type() == null) {
-            return "it is no message";
+            return "it is not a message";
         }
         if (response.type() != MessageType.RESPONSE) {
             return "its type is " + response.type();

@@ -28,6 +28,14 @@ final class TagAdvice {
                 + " on a released untagged field. Make an existing version flexible only if it is unreleased";
     }
 
+    /** Explains how to make a message flexible, for a user who wrote the attribute on a field instead. */
+    static String becomeFlexible(MessageDeclaration message) {
+        Versions raised = withNewVersion(message, 0);
+        return "To make the message flexible, raise it to \"" + raised + "\" and write "
+                + from("flexible", raised.highest())
+                + " on the message. Make an existing version flexible only if it is unreleased";
+    }
+
     /** Explains how to move a tag into the flexible versions. */
     static String startLater(FieldDeclaration field, MessageDeclaration message, Versions flexible) {
         Versions raised = withNewVersion(message, flexible.lowest());

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 
 /** Low tags run from 0 without gaps, and tagged fields stay within flexible, open-ended versions (KIP-482). */
 final class TagCheck implements MessageCheck {
@@ -30,11 +32,7 @@ final class TagCheck implements MessageCheck {
                 && (message.body().element() != null
                         || MessageAbout.isEvent(message.body().about()));
         for (StructDeclaration struct : Structs.of(message)) {
-            checkNumbers(
-                    struct,
-                    message.isByName(),
-                    struct.allowsTagGaps() || allowsGaps || message.isByName(),
-                    diagnostics);
+            checkNumbers(struct, message, struct.allowsTagGaps() || allowsGaps || message.isByName(), diagnostics);
             for (FieldDeclaration field : tagged(struct)) {
                 Ranges.read(message.flexible())
                         .ifPresent(flexible -> checkVersions(field, message, flexible, diagnostics));
@@ -43,9 +41,14 @@ final class TagCheck implements MessageCheck {
     }
 
     private static void checkNumbers(
-            StructDeclaration struct, boolean isByName, boolean allowsGaps, Diagnostics diagnostics) {
+            StructDeclaration struct, MessageDeclaration message, boolean allowsGaps, Diagnostics diagnostics) {
         SortedMap<Integer, FieldDeclaration> taken = new TreeMap<>();
-        long next = nextTag(struct);
+        AtomicLong next = new AtomicLong(nextTag(struct));
+        ToLongFunction<FieldDeclaration> free = field -> message.isEvent()
+                ? DerivedTags.unused(
+                        field,
+                        struct.fields().stream().mapToInt(other -> other.tag().value()))
+                : next.getAndIncrement();
         // Retired fields first, so that a reused tag is reported at the new field.
         List<FieldDeclaration> fields = struct.fields().stream()
                 .sorted(Comparator.comparing(field -> !struct.retired().contains(field)))
@@ -58,13 +61,13 @@ final class TagCheck implements MessageCheck {
                             field.tagged().anchor(),
                             Problem.TAG_MISSING,
                             field.tagged().value(),
-                            next++);
+                            free.applyAsLong(field));
                 }
             } else if (tag < 0) {
-                diagnostics.report(field.tag().anchor(), Problem.TAG_NEGATIVE, tag, next++);
+                diagnostics.report(field.tag().anchor(), Problem.TAG_NEGATIVE, tag, free.applyAsLong(field));
             } else {
                 FieldDeclaration other = taken.putIfAbsent(tag, field);
-                if (other != null && isByName) {
+                if (other != null && message.isByName()) {
                     diagnostics.report(
                             field.tag().anchor(),
                             TypeProblem.BY_NAME_TAG,
@@ -73,7 +76,8 @@ final class TagCheck implements MessageCheck {
                             tag,
                             "@KafkaField(tag = " + DerivedTags.alternative(field.component()) + ")");
                 } else if (other != null) {
-                    diagnostics.report(field.tag().anchor(), Problem.TAG_TAKEN, tag, other.component(), next++);
+                    diagnostics.report(
+                            field.tag().anchor(), Problem.TAG_TAKEN, tag, other.component(), free.applyAsLong(field));
                 }
             }
         }
@@ -149,7 +153,7 @@ final class TagCheck implements MessageCheck {
             diagnostics.report(
                     anchor,
                     Problem.TAG_BEFORE_FLEXIBLE,
-                    "and this message has none",
+                    "but this message has none",
                     TagAdvice.addFlexibleVersion(field, message));
         } else if (!tagged.isNone() && tagged.lowest() < flexible.lowest()) {
             String start = field.tagged().value() == null ? "versions start" : "`tagged` starts";
@@ -181,7 +185,7 @@ final class TagCheck implements MessageCheck {
     /** What is tagged must be flexible, and a string or bytes field may say that it is not. */
     private static void checkOverride(FieldDeclaration field, Versions tagged, Diagnostics diagnostics) {
         Ranges.read(field.flexible()).filter(own -> !own.contains(tagged)).ifPresent(own -> {
-            String fact = "and this one has `flexible = \"" + own + "\"`";
+            String fact = "but this field has `flexible = \"" + own + "\"`";
             String advice = "Restore the released attributes, or write `flexible = \"" + tagged
                     + "\"` if that changes no released version";
             diagnostics.report(field.flexible().anchor(), Problem.TAG_BEFORE_FLEXIBLE, fact, advice);

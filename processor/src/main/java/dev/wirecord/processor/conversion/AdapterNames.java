@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record AdapterNames(List<String> own, List<String> ofFirstMember) {
 
+    /** Returns whether there is no adapter. */
+    public boolean isEmpty() {
+        return own.isEmpty() && ofFirstMember.isEmpty();
+    }
+
     /** Finds the adapters at any depth of a conversion. */
     public static AdapterNames of(Conversion outermost) {
         AdapterNames names = new AdapterNames(new ArrayList<>(), new ArrayList<>());

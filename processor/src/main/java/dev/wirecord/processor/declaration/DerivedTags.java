@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.wirecord.logical.Tags;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
 /** Derives tags from names. They are part of the stored format, so {@link #of} must never change. */
@@ -27,6 +28,12 @@ public final class DerivedTags {
      */
     public static int alternative(String javaName) {
         return Tags.FIRST_SPARSE + (int) (crc(AsciiNames.of(javaName)) % (FIRST - Tags.FIRST_SPARSE));
+    }
+
+    /** Returns the tag to advise for a new field of an event by position: that of its name, unless it is taken. */
+    public static int unused(FieldDeclaration field, IntStream taken) {
+        int tag = of(field.name().value());
+        return taken.anyMatch(other -> other == tag) ? alternative(field.component()) : tag;
     }
 
     private static long crc(String text) {

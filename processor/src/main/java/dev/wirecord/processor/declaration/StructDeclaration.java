@@ -56,14 +56,9 @@ public record StructDeclaration(
         return access instanceof ClassAccess;
     }
 
-    /** Returns whether tags may be unused, so that a superclass can gain one that is free in all of its subclasses. */
+    /** Returns whether tags may be unused, because a class shares them with its superclasses. */
     public boolean allowsTagGaps() {
         return access instanceof ClassAccess;
-    }
-
-    /** Returns whether some fields may belong to other structs too. */
-    public boolean inheritsFields() {
-        return access instanceof ClassAccess members && !members.superclasses().isEmpty();
     }
 
     /** Returns whether fields can have initializers, which decoding overwrites. */

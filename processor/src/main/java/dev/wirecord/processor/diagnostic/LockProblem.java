@@ -4,7 +4,7 @@ import javax.tools.Diagnostic.Kind;
 
 /** The errors and notes of the wire lock. */
 public enum LockProblem implements ProblemType {
-    LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, and written as %s. Put it back; %s. %s."),
+    LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, but is now %s. Restore it; %s. %s."),
     LOCK_ANNOTATION_CHANGED(
             "This record is locked as a %s, and %s gives it other bytes: an event is flexible, starts at version 1, and has nullable references and exact times. Restore %1$s, and declare a new record for the new format. Or, if it was never released, delete the block of %3$s in the wire lock."),
     LOCK_BECAME_SEALED(
@@ -21,13 +21,13 @@ public enum LockProblem implements ProblemType {
             "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
             "%s is locked, but no @KafkaMessage or @KafkaEvent record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, or delete it to retire the message."),
-    LOCK_FIELD_GONE("\"%s\" is locked in versions %s, and gone. Put it back; %s. %s."),
-    LOCK_FIELD_NEW("%s is new, and versions %s are locked without it. %s. %s."),
+    LOCK_FIELD_GONE("\"%s\" was removed, but %s locked. %s. %s."),
+    LOCK_FIELD_NEW("%s is new, but %s locked without it. %s. %s."),
     LOCK_FIELD_MOVED(
-            "%s has another position in versions %s, which are locked. Move it back %s; only tagged fields and fields of new versions can go anywhere. %s."),
+            "%s was moved, but %s locked. Move it back %s; only tagged fields and fields of new versions can have any position. %s."),
     LOCK_NAME_ORDER(
-            "%s has another position in versions %s, which are locked, because the fields of a class are encoded in the order of their names. Keep the record that %s was, and declare the class as a new event. %s."),
-    LOCK_FIELD_CHANGED("The %s of %s is locked as %s in versions %s, and written as %s. Put it back; %s. %s."),
+            "%s has another position, because the fields of a class are encoded in the order of their names, but %s locked. Keep the record that %s was, and declare the class as a new event. %s."),
+    LOCK_FIELD_CHANGED("The %1$s of %2$s was changed from %3$s to %5$s, but %4$s locked. Restore it; %6$s. %7$s."),
     LOCK_CODE_CHANGED("%s in %s is locked with code %s, but has code %s. Write `@KafkaCode(%3$s)` on it. %5$s."),
     LOCK_CODE_REMOVED(
             "Code %s (%s) of %s is locked, but was removed. Restore it with `@KafkaCode(%1$s)`, because peers and stored data may still use it%4$s. %5$s."),
@@ -82,7 +82,7 @@ public enum LockProblem implements ProblemType {
             "%s is new, so for all values without it, a wrapper or adapter gets an empty or zero default. If it rejects that, those values are unreadable: revert the wire lock and %s."),
     LOCK_INITIALIZER(
             Kind.NOTE,
-            "%s is new, so decoding sets it to null for all values without it, whatever its initializer is. If %s does not accept null there, %s."),
+            "%s is new, so decoding sets it to %s for all values without it, whatever its initializer is. %s."),
     LOCK_NULL_NEW(
             Kind.NOTE,
             "%s is new, so it is null in all values without it, and %s. If null is rejected, those values are unreadable; if it is replaced, they change their bytes when they are rewritten. In either case, %s."),
@@ -112,10 +112,9 @@ public enum LockProblem implements ProblemType {
     LOCK_MERGED(
             "The fields of %3$s do not match the hash in line %2$s of %1$s, so two branches have changed them. Take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. If you changed the fields by hand and no release has the old layout, delete the hash line."),
     LOCK_FORMAT("Line %2$s of %1$s declares format %3$s, but this processor reads formats 1 to 4. Upgrade Wirecord."),
-    LOCK_UNREADABLE(
-            "Line %2$s of %1$s is not one of a wire lock: \"%3$s\". Correct it, or restore the file from version control."),
+    LOCK_UNREADABLE("Line %2$s of %1$s is malformed: \"%3$s\". Correct it, or restore the file from version control."),
     LOCK_TWICE(
-            "Line %2$s of %1$s locks %3$s a second time, as merges leave it. Keep the one that covers all released versions."),
+            "Line %2$s of %1$s is a duplicate of %3$s, probably from a merge. Keep the one that covers all released versions."),
     LOCK_ENCODING(
             "Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file from version control."),
     LOCK_MODE(

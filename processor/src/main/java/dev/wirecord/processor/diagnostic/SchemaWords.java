@@ -20,7 +20,7 @@ final class SchemaWords {
 
     private static final Map<String, String> PHRASES = Map.of(
             "Remove the component", "Remove the field",
-            "the record around it", "the struct around it",
+            "the enclosing record", "the enclosing struct",
             ", or rename the record", "",
             "a long or double counts as two", "an int64, uint32 or float64 counts as two and a tag section as one",
             "a plain ByteBuffer", "bytes",

@@ -1,10 +1,13 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -16,6 +19,7 @@ import java.util.stream.Stream;
  * @param draft the draft that programs may have been built with, or none
  * @param onDraftConflict reports an edit that is safe in the locked versions, but not together with that draft
  * @param classExists tests a canonical class name, to tell a renamed adapter from a replaced one
+ * @param initializers looks up what the source assigns to a field of a class
  */
 record Comparison(
         LockedMessage locked,
@@ -25,11 +29,20 @@ record Comparison(
         LockAdvice advice,
         RestoreAdvice restoreAdvice,
         Predicate<String> classExists,
+        Function<FieldDeclaration, Initializer> initializers,
         Diagnostics diagnostics) {
+
+    /** Returns the locked versions as a subject with its verb, such as "version 1 is". */
+    String versionsAre() {
+        return versions().lowest() == versions().highest()
+                ? "version " + versions() + " is"
+                : "versions " + versions() + " are";
+    }
 
     /** Returns a copy that reports to other diagnostics. */
     Comparison reportingTo(Diagnostics other) {
-        return new Comparison(locked, added, draft, onDraftConflict, advice, restoreAdvice, classExists, other);
+        return new Comparison(
+                locked, added, draft, onDraftConflict, advice, restoreAdvice, classExists, initializers, other);
     }
 
     /** Returns whether the fields of a struct are identified by name. */

@@ -1,7 +1,9 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.processor.declaration.ComponentSource;
+import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
@@ -9,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Says how to make a rejected addition or change compatibly, with components that are ready to paste. It remembers its advice, so
@@ -20,14 +23,14 @@ final class LockAdvice {
     private final Versions locked;
     private final LockedMessage declared;
     private final NextVersion next;
-    private final SharedTags sharedTags;
+    private final Function<FieldDeclaration, Initializer> initializers;
 
     /** The components that were told to take a new tag. */
     private final Map<StructDeclaration, List<String>> newTags = new HashMap<>();
 
     /** Creates the advice for a message whose declared versions include the locked ones. */
-    LockAdvice(LockedMessage block, LockedMessage declared, SharedTags sharedTags) {
-        this.sharedTags = sharedTags;
+    LockAdvice(LockedMessage block, LockedMessage declared, Function<FieldDeclaration, Initializer> initializers) {
+        this.initializers = initializers;
         this.block = block;
         this.locked = block.versions();
         this.declared = declared;
@@ -47,6 +50,21 @@ final class LockAdvice {
 
     /** Advises on a new field that is not tagged in all of its locked versions. */
     String add(FieldDeclaration field, LockedField now, StructSite owner) {
+        List<LockedField> candidates = owner.renamedTo(now);
+        String advice = addAsNew(field, now, owner);
+        return candidates.isEmpty()
+                ? advice
+                : "If it was renamed, write " + Renames.keepingOneOf(candidates, field)
+                        + ", which keeps the stored values. Otherwise " + Character.toLowerCase(advice.charAt(0))
+                        + advice.substring(1);
+    }
+
+    private ComponentSource withSafeDefault(FieldDeclaration field, LockedField now) {
+        return NewFields.withInitializer(field, initializers.apply(field), block.isByName())
+                .orElseGet(() -> NewFields.withSafeDefault(field, now));
+    }
+
+    private String addAsNew(FieldDeclaration field, LockedField now, StructSite owner) {
         StructScope scope = owner.scope();
         Versions tagged = scope.flexible().intersect(now.tagged().isNone() ? now.versions() : now.tagged());
         boolean canBeTagged = !tagged.isNone()
@@ -58,7 +76,7 @@ final class LockAdvice {
         if (!canBeTagged) {
             return addInNewVersion(field, now, owner);
         }
-        ComponentSource component = NewFields.withSafeDefault(field, now);
+        ComponentSource component = withSafeDefault(field, now);
         String advice = "Write `" + asTag(component, field, tagged.lowest(), owner) + "`, which released programs skip";
         return component.has("tag") || next.lacks(scope)
                 ? advice
@@ -71,7 +89,7 @@ final class LockAdvice {
         return next.lacks(owner.scope())
                 ? "Remove it, because its struct is not used after version "
                         + owner.scope().versions().highest()
-                : "Write `" + inNewVersion(NewFields.withSafeDefault(field, now), owner) + "`" + next.raise();
+                : "Write `" + inNewVersion(withSafeDefault(field, now), owner) + "`" + next.raise();
     }
 
     /** Advises on a change that needs a second field beside the record component that has the changed one. */
@@ -122,7 +140,10 @@ final class LockAdvice {
                         site.pair().declaration(), site.pair().now())
                 .without("tag", "name", "mapKey", "ignorable");
         component = component.withName(unusedName(component.name(), owner.declaration()));
-        return Optional.of("add `" + inNewVersion(component, owner) + "`" + next.raise());
+        return Optional.of("add `" + inNewVersion(component, owner) + "`" + next.raise()
+                + (block.isResponse()
+                        ? ". The handler must keep setting the old field, because old clients get only that"
+                        : ""));
     }
 
     private static String unusedName(String old, StructDeclaration struct) {
@@ -171,8 +192,9 @@ final class LockAdvice {
 
     private ComponentSource asTag(ComponentSource component, FieldDeclaration field, int first, StructSite owner) {
         ComponentSource tagged = component.without("versions", "tagged");
-        if (!tagged.has("tag") && owner.declaration().inheritsFields()) {
-            tagged = tagged.with("tag", sharedTags.of(field, owner.nextTag()));
+        if (!tagged.has("tag") && block.isEvent()) {
+            // It depends on the name alone, so copies, reverts, branches and subclasses cannot collide.
+            tagged = tagged.with("tag", DerivedTags.unused(field, owner.tags()));
         } else if (!tagged.has("tag")) {
             List<String> advised = newTags.computeIfAbsent(owner.declaration(), any -> new ArrayList<>());
             if (!advised.contains(component.name())) {

@@ -1,12 +1,15 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Compares a message with what is locked of it, version by version: what other versions are like does not matter. */
@@ -16,7 +19,7 @@ final class LockCheck {
     private final MessageDeclaration declaration;
     private final Versions lastDraft;
     private final Predicate<String> classExists;
-    private final SharedTags sharedTags;
+    private final Function<FieldDeclaration, Initializer> initializers;
     private boolean conflictsWithDraft;
 
     /** Creates a check; {@code lastDraft} is the draft that the lock has, or none. */
@@ -25,8 +28,8 @@ final class LockCheck {
             MessageDeclaration declaration,
             Versions lastDraft,
             Predicate<String> classExists,
-            SharedTags sharedTags) {
-        this.sharedTags = sharedTags;
+            Function<FieldDeclaration, Initializer> initializers) {
+        this.initializers = initializers;
         this.lastDraft = lastDraft.intersect(now.versions());
         this.now = now;
         this.declaration = declaration;
@@ -128,9 +131,10 @@ final class LockCheck {
                 added,
                 lastDraft,
                 () -> conflictsWithDraft = true,
-                new LockAdvice(locked, now, sharedTags),
+                new LockAdvice(locked, now, initializers),
                 new RestoreAdvice(locked, now),
                 classExists,
+                initializers,
                 diagnostics);
         if (!locked.record().equals(now.record())) {
             diagnostics.report(

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.LockProblem;
 
@@ -85,6 +86,11 @@ final class NewFieldNotes {
                     field.anchor(), LockProblem.LOCK_DEFAULT_NOT_NULL, field.component(), NewFields.fix(field, now));
         } else if (NewFields.isNullByDefault(field, now)) {
             checkNull(field, now);
+        } else if (field.type().isPrimitive() && !field.defaultValue().written()) {
+            noteInitializer(
+                    field,
+                    now.type().equals("bool") ? "false" : "zero",
+                    "If the initializer is another value, revert the wire lock and write that as `defaultValue`");
         }
         if (comparison.locked().isResponse()
                 && !field.ignorable()
@@ -103,17 +109,27 @@ final class NewFieldNotes {
 
     private void checkNull(FieldDeclaration field, LockedField now) {
         String advice = NewFields.avoidNull(field, now, comparison.locked().isByName());
-        if (struct.hasInitializers()) {
-            comparison.note(
-                    field.anchor(),
-                    LockProblem.LOCK_INITIALIZER,
-                    field.component(),
-                    struct.className().simpleName(),
-                    advice);
-        } else {
+        String owner = struct.className().simpleName();
+        if (!noteInitializer(field, "null", "If " + owner + " does not accept null there, " + advice)) {
             struct.nullHazard(field)
                     .ifPresent(hazard -> comparison.note(
                             field.anchor(), LockProblem.LOCK_NULL_NEW, field.component(), hazard, advice));
         }
+    }
+
+    /** Reports a field of a class whose initializer may differ from its default, and returns whether it did. */
+    private boolean noteInitializer(FieldDeclaration field, String defaultValue, String adviceIfUnknown) {
+        Initializer initializer =
+                struct.hasInitializers() ? comparison.initializers().apply(field) : Initializer.NONE;
+        if (initializer.isZero()) {
+            return false;
+        }
+        boolean isByName = comparison.locked().isByName();
+        String advice = NewFields.withInitializer(field, initializer, isByName)
+                .map(source -> "To read the initializer instead, " + (isByName ? "" : "revert the wire lock and ")
+                        + "write `" + source + "`")
+                .orElse(adviceIfUnknown);
+        comparison.note(field.anchor(), LockProblem.LOCK_INITIALIZER, field.component(), defaultValue, advice);
+        return true;
     }
 }

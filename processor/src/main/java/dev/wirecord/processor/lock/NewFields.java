@@ -1,10 +1,14 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.conversion.AdapterNames;
 import dev.wirecord.processor.conversion.JdkConversion;
 import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.Initializer;
+import java.util.Optional;
+import java.util.Set;
 
 /** Finds the defaults that are unsafe for a new field, which every stored value lacks, and corrects its declaration. */
 final class NewFields {
@@ -55,6 +59,24 @@ final class NewFields {
         return now.hasValidDefault() && !hasConvertedDefault(field)
                 ? source
                 : source.asOptional().without("nullable", "defaultValue");
+    }
+
+    /** Returns the component with its constant initializer as its default; empty if it has none, or has a default. */
+    static Optional<ComponentSource> withInitializer(
+            FieldDeclaration field, Initializer initializer, boolean isByName) {
+        ComponentSource source = ComponentSource.of(field);
+        Kind kind = field.type().conversion().logicalType().kind();
+        boolean hasLiterals =
+                Set.of(Kind.PLAIN, Kind.FLOAT32, Kind.ENUM, Kind.OPTIONAL).contains(kind)
+                        && !field.type().isArray()
+                        && AdapterNames.of(field.type().conversion()).isEmpty();
+        // By position, a box or an enum can have a default only if it cannot be null.
+        boolean mustBeRequired = !isByName && field.type().conversion().isNullWhenEmpty();
+        return initializer
+                .constant()
+                .filter(constant -> hasLiterals && !source.has("defaultValue"))
+                .map(constant -> source.withText("defaultValue", constant))
+                .map(each -> mustBeRequired ? each.without("absent").withText("nullable", "none") : each);
     }
 
     /** Returns whether the default is null in Java, and not an empty optional. */

@@ -1,13 +1,10 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.processor.declaration.ComponentSource;
-import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Checks the locked fields that a struct of an event by name no longer declares. */
 final class RemovedFieldCheck {
@@ -35,7 +32,7 @@ final class RemovedFieldCheck {
             boolean isNew = pair.locked() == null || pair.locked().facts().has(Trait.REMOVED);
             if (isNew && !pair.now().facts().retired()) {
                 List<LockedField> candidates = fresh.stream()
-                        .filter(field -> haveSameType(field, pair.now()))
+                        .filter(field -> Renames.haveSameType(field, pair.now()))
                         .toList();
                 if (!candidates.isEmpty()) {
                     reportRename(pair.declaration(), candidates);
@@ -59,37 +56,14 @@ final class RemovedFieldCheck {
                 .toList();
     }
 
-    /** Compares types as a rename would leave them, although the same build may have edited a nested struct. */
-    private static boolean haveSameType(LockedField one, LockedField other) {
-        if (!one.type().equals(other.type())
-                || one.meaning().kind() != other.meaning().kind()
-                || one.facts().kind() != other.facts().kind()) {
-            return false;
-        }
-        List<LockedField> left = one.fields();
-        List<LockedField> right = other.fields();
-        if (left.stream().anyMatch(LockedField::hasTag)) {
-            return left.stream().anyMatch(field -> right.stream().anyMatch(each -> each.tag() == field.tag()));
-        }
-        return left.size() == right.size()
-                && IntStream.range(0, left.size()).allMatch(i -> haveSameType(left.get(i), right.get(i)));
-    }
-
     private void reportRename(FieldDeclaration field, List<LockedField> candidates) {
-        ComponentSource source = ComponentSource.of(field).without("name", "tag");
         comparison.reject(
                 field.anchor(),
                 owner.scope().versions(),
                 LockProblem.LOCK_FIELD_RENAMED,
                 field.component(),
                 candidates.stream().map(LockedField::name).collect(Collectors.joining(" or ")),
-                candidates.stream()
-                        .map(old -> "`"
-                                + (DerivedTags.of(old.name()) == old.tag()
-                                        ? source.withText("name", old.name())
-                                        : source.with("tag", old.tag()))
-                                + "`")
-                        .collect(Collectors.joining(" or ")));
+                Renames.keepingOneOf(candidates, field));
     }
 
     /** Reports a tag that now starts after the locked versions, in which readers would reject it. */
@@ -104,7 +78,7 @@ final class RemovedFieldCheck {
                         "range",
                         declaration.component(),
                         field.versions(),
-                        comparison.versions(),
+                        comparison.versionsAre(),
                         now.get(i).versions(),
                         "a field of a new version needs a new name");
                 return true;

@@ -35,17 +35,15 @@ final class RestoreAdvice {
         return remove(LockedSource.of(field, locked, isEvent, retires), field, owner, retires);
     }
 
-    /** Advises on a deleted field that may have been renamed, where its name decides its position; otherwise returns nothing. */
+    /** Returns the start of the advice on a deleted field, which first offers its name to a field that may be its rename. */
     static String keepName(LockedField field, StructSite owner) {
-        boolean hasNew = owner.pairs().stream()
+        boolean mayBeRenamed = owner.pairs().stream()
                 .anyMatch(pair ->
-                        pair.locked() == null && !pair.now().positional().isNone());
-        return owner.declaration().isOrderedByName()
-                        && hasNew
-                        && !field.positional().isNone()
-                ? ". If it was renamed, write `@KafkaField(name = \"" + field.name()
-                        + "\")` on the renamed field, which keeps it in place"
-                : "";
+                        pair.locked() == null && owner.renamedTo(pair.now()).contains(field));
+        return mayBeRenamed
+                ? "If it was renamed, write `@KafkaField(name = \"" + field.name()
+                        + "\")` on the renamed field. Otherwise restore it; "
+                : "Restore it; ";
     }
 
     private String remove(ComponentSource component, LockedField field, StructSite owner, boolean retires) {

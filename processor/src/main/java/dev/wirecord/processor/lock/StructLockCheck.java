@@ -85,8 +85,8 @@ final class StructLockCheck {
                 field.versions(),
                 LockProblem.LOCK_FIELD_GONE,
                 LockText.line(field),
-                comparison.versions(),
-                restore.remove(field, owner) + RestoreAdvice.keepName(field, owner));
+                comparison.versionsAre(),
+                RestoreAdvice.keepName(field, owner) + restore.remove(field, owner));
     }
 
     private void reportMoved(FieldPair pair, StructSite owner) {
@@ -96,7 +96,7 @@ final class StructLockCheck {
                     pair.locked().versions(),
                     LockProblem.LOCK_NAME_ORDER,
                     pair.declaration().component(),
-                    comparison.versions(),
+                    comparison.versionsAre(),
                     owner.declaration().className().simpleName());
             return;
         }
@@ -106,7 +106,7 @@ final class StructLockCheck {
                 pair.locked().versions(),
                 LockProblem.LOCK_FIELD_MOVED,
                 pair.declaration().component(),
-                comparison.versions(),
+                comparison.versionsAre(),
                 predecessor.isEmpty() ? "to the start" : "after " + predecessor);
     }
 
@@ -247,7 +247,7 @@ final class StructLockCheck {
                     what,
                     site.label(),
                     locked,
-                    comparison.versions(),
+                    comparison.versionsAre(),
                     now,
                     site.isSynthetic() ? advice.replace(site) : remedy.apply(site));
         }

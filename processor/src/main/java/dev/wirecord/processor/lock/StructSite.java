@@ -12,15 +12,27 @@ import java.util.stream.IntStream;
  */
 record StructSite(StructDeclaration declaration, StructScope scope, List<LockedField> locked, List<FieldPair> pairs) {
 
-    /** Returns the lowest tag that is neither declared nor locked. */
+    /** Returns the removed fields of a class that may have been renamed to this new one. */
+    List<LockedField> renamedTo(LockedField added) {
+        return locked.stream()
+                .filter(field -> declaration.isOrderedByName()
+                        && !field.hasTag()
+                        && !field.facts().retired())
+                .filter(field -> pairs.stream().noneMatch(pair -> field.equals(pair.locked())))
+                .filter(field -> Renames.haveSameType(field, added))
+                .toList();
+    }
+
+    /** Returns the lowest tag that is above all declared and locked ones. */
     int nextTag() {
-        return 1
-                + IntStream.concat(
-                                declaration.fields().stream()
-                                        .mapToInt(field -> field.tag().value()),
-                                locked.stream().mapToInt(LockedField::tag))
-                        .max()
-                        .orElse(-1);
+        return 1 + tags().max().orElse(-1);
+    }
+
+    /** Returns the tags that are declared or locked. */
+    IntStream tags() {
+        return IntStream.concat(
+                declaration.fields().stream().mapToInt(field -> field.tag().value()),
+                locked.stream().mapToInt(LockedField::tag));
     }
 
     /** Returns the component of the untagged field that is locked before this one, or an empty string for the first. */

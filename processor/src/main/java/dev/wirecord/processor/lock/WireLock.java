@@ -1,5 +1,7 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -30,7 +33,6 @@ public final class WireLock {
     private final SortedMap<String, LockedMessage> locked;
     private final TreeMap<String, LockedMessage> updated;
     private final TreeMap<String, LockedMessage> drafts;
-    private final SharedTags sharedTags;
 
     /**
      * Reads the lock, which is empty when there is no file.
@@ -45,7 +47,6 @@ public final class WireLock {
         this.locked = stored.blocks();
         this.updated = new TreeMap<>(locked);
         this.drafts = new TreeMap<>(stored.drafts());
-        this.sharedTags = new SharedTags(locked.values());
     }
 
     /** The records whose messages are locked. */
@@ -82,9 +83,14 @@ public final class WireLock {
      *
      * @param highestStable the last version to add; higher versions that are already locked stay locked
      * @param classExists tests a canonical class name, to tell a renamed adapter from a replaced one
+     * @param initializers looks up what the source assigns to a field of a class
      */
     public void add(
-            MessageModel message, MessageDeclaration declaration, int highestStable, Predicate<String> classExists) {
+            MessageModel message,
+            MessageDeclaration declaration,
+            int highestStable,
+            Predicate<String> classExists,
+            Function<FieldDeclaration, Initializer> initializers) {
         LockedMessage declared = LockedLayouts.of(message, declaration.isByName());
         String record = declared.record();
         int highest = Math.max(highestStable, highestLocked(message));
@@ -97,7 +103,7 @@ public final class WireLock {
                 declaration,
                 lastDraft == null ? Versions.NONE : lastDraft.versions(),
                 classExists,
-                sharedTags);
+                initializers);
         LockedMessage before = updated.get(record);
         if (before != null) {
             // The fields of a draft that has not changed have had their notes.

@@ -88,7 +88,7 @@ class AppliedAdviceTest extends OrderFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            event    | byte id | byte id; String a; long b                          | 07 00 | tag = 1) long b
+            event    | byte id | byte id; String a; long b                          | 07 00 | tag = 290809) long b
             data     | byte id | byte id; Sku a; DayOfWeek b; @(nullable = '1') BigDecimal c | 07 00 | tag = 0) Optional<Order.Sku> a
             response | byte id | byte id; @(tag = 0, tagged = '2+', versions = '0+') int a | 07 | versions = "2+", tag = 0
             classic  | byte id | byte id; @(type = WireType.UINT16, name = 'Port') int a | 07 | versions = "2+"

@@ -50,7 +50,7 @@ class LockAdviceTest extends LockFixture {
         assertCompiles(clean(), order("0", "Line line"), source("shop.Line", line.formatted("", "int")));
         JavaFileObject changed =
                 source("shop.Line", line.formatted("@KafkaField(versions = \"1+\") int count,", "long"));
-        assertRejected("The type of cents is locked as int32", clean(), order("0-1", "Line line"), changed);
+        assertRejected("The type of cents was changed from int32", clean(), order("0-1", "Line line"), changed);
     }
 
     @Test

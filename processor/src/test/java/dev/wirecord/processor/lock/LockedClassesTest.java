@@ -96,10 +96,10 @@ class LockedClassesTest extends LockFixture {
                 List.of(true, true),
                 log.lines()
                         .filter(line -> line.contains("[LockFieldNew]"))
-                        .map(line -> line.contains("Write `@KafkaField(tag = 2) int tenant`"))
+                        .map(line -> line.contains("Write `@KafkaField(tag = 1557602) int tenant`"))
                         .toList(),
                 log);
-        assertCompiles(clean(), base(unknown + "@KafkaField(tag = 2) public int tenant;"), order, refund);
+        assertCompiles(clean(), base(unknown + "@KafkaField(tag = 1557602) public int tenant;"), order, refund);
     }
 
     @Test

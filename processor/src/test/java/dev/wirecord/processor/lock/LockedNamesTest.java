@@ -15,7 +15,7 @@ class LockedNamesTest extends OrderFixture {
         release(order("0", "S s", "enum S { A, B }"));
         assertRejected("Constant B of s is locked", clean(), order("0", "S s", "enum S { A, C }"));
         assertRejected("Constant B of s is locked", clean(), order("0", "S s", "enum S { A, @KafkaUnknown B }"));
-        assertRejected("is locked as string", clean(), order("0", "S s", "enum S { #0 A, #1 B }"));
+        assertRejected("was changed from string", clean(), order("0", "S s", "enum S { #0 A, #1 B }"));
     }
 
     @Test

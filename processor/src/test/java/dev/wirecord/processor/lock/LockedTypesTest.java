@@ -95,11 +95,11 @@ class LockedTypesTest extends OrderFixture {
     @CsvSource(
             delimiter = '|',
             value = {
-                "Instant | long | Duration | meaning of c is locked as epoch-millis",
+                "Instant | long | Duration | meaning of c was changed from epoch-millis",
                 "Optional<Instant> | OptionalLong | Optional<Duration> | meaning of the value of c",
                 "Status | byte | Size | Code 0 (NEW) of c is locked",
-                "@(absent = \"-1\") OptionalInt | @(defaultValue = \"-1\") int | @(absent = \"0\") OptionalInt | absent value of c is locked as -1",
-                "@(absent = \"0\") Optional<Size> | byte | Size | absent value of c is locked as 0",
+                "@(absent = \"-1\") OptionalInt | @(defaultValue = \"-1\") int | @(absent = \"0\") OptionalInt | absent value of c was changed from -1",
+                "@(absent = \"0\") Optional<Size> | byte | Size | absent value of c was changed from 0",
             })
     void meaningCannotChangeEvenByWayOfThePlainType(String typed, String plain, String other, String error)
             throws IOException {
@@ -150,7 +150,7 @@ class LockedTypesTest extends OrderFixture {
         "as enum, as error-code, LockUnreadable] Line 7",
         "1 =, 2147483648 =, LockUnreadable] Line 7",
         "' 1 =', 1 =, LockUnreadable] Line 7",
-        "SMALL, 'SMALL\n    1 = TINY', Line 8 of wire.lock locks code 1 a second time",
+        "SMALL, 'SMALL\n    1 = TINY', Line 8 of wire.lock is a duplicate of code 1",
     })
     void reportsDamagedLines(String from, String to, String error) throws IOException {
         assertCompiles(clean(), with("Size a"));

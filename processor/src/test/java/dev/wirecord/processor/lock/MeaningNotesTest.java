@@ -98,7 +98,7 @@ class MeaningNotesTest extends OrderFixture {
         edit(withAnnotation(annotation, "String a, @(versions = '1+') String b", ""));
 
         assertRejected(
-                "The type of a is locked as string",
+                "The type of a was changed from string",
                 clean(),
                 withAnnotation(annotation, "@(adapter = LongText.class) String a, " + later, ""));
         edit(withAnnotation(annotation, "String a, " + later, ""), MEANING + " b is now LongText");

@@ -67,7 +67,7 @@ class RetiredFieldsTest extends OrderFixture {
     void retiredFieldCannotBeChangedOrDeleted() throws IOException {
         retireTip();
         assertRejected(
-                "The type of Retired.tip is locked as int32", clean(), retiring(DISCOUNT, "@(tag = 1) long tip"));
+                "The type of Retired.tip was changed from int32", clean(), retiring(DISCOUNT, "@(tag = 1) long tip"));
         assertRejected("[LockFieldGone]", clean(), order("0", DISCOUNT, ""));
     }
 
@@ -82,7 +82,7 @@ class RetiredFieldsTest extends OrderFixture {
             value = {"tag = 2, name = \"NewTip\" | tag = 1", "tag = 2 | tag = 1, name = \"OldTip\""})
     void newFieldCanReuseTheComponentName(String live, String retired) throws Exception {
         retireTip();
-        assertRejected("Write another `name`", clean(), retiring(DISCOUNT + ", @(tag = 2) long tip", TIP));
+        assertRejected("another `name`", clean(), retiring(DISCOUNT + ", @(tag = 2) long tip", TIP));
         String[] notes = retired.contains("OldTip")
                 ? new String[] {TAG_DROPPED, "[LockRenamed] Field Tip is now OldTip"}
                 : new String[] {TAG_DROPPED};

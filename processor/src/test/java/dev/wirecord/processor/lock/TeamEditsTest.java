@@ -88,7 +88,7 @@ class TeamEditsTest extends LockFixture {
 
         assertTrue(
                 log.contains("Retired(@KafkaField(after = \"id\") String email)")
-                        && log.contains("`@KafkaField(tag = 0) String nickname`"),
+                        && log.contains("`@KafkaField(tag = 966244) String nickname`"),
                 log);
         assertFalse(log.contains("[LockFieldMoved]"), log);
         assertNotes(

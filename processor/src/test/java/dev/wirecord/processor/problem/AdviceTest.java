@@ -34,6 +34,8 @@ class AdviceTest {
             versions = {"0..1">"0-1"}, flexible = {"1..">"1+"} | byte a | 07
             versions = {"0">"0-1"}{>, flexible = "1+"} | byte a, @KafkaField(tag = 0{>, versions = "1+"}) int b | 07
             versions = {"0">"0-1"}{>, flexible = "1+"} | @KafkaField(tag = 0{>, versions = "0+"}{>, tagged = "1+"}) byte a | 07
+            versions = {"0">"0-1"}{>, flexible = "1+"} | byte a, @KafkaField({flexible = "0+">}) String b | 070000
+            versions = {"0">"0-1"}{>, flexible = "1+"} | @KafkaField({flexible = "0+">}) byte a | 07
             versions = "0-1", flexible = "1+" | byte a, @KafkaField(tag = 0{>, versions = "1+"}) int b | 07
             versions = {"0-1">"0-2"}, flexible = "1+" | @KafkaField(tag = 0{>, versions = "0+"}{>, tagged = "2+"}) byte a | 07
             versions = "0-1", flexible = "1+" | byte a, @KafkaField(tag = 0, {versions = "0+">versions = "1+"}, {tagged = "none">tagged = "1+"}) int b | 07

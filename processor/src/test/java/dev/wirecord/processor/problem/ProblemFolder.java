@@ -43,10 +43,15 @@ record ProblemFolder(Path path) {
 
     /** The sources, also those of packages in folders of their own. */
     List<Path> inputs() {
+        return files().stream()
+                .filter(file -> file.toString().endsWith(".java"))
+                .toList();
+    }
+
+    /** Returns all files, at any depth. */
+    List<Path> files() {
         try (Stream<Path> files = Files.walk(path)) {
-            return files.filter(file -> file.toString().endsWith(".java"))
-                    .sorted()
-                    .toList();
+            return files.filter(Files::isRegularFile).sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

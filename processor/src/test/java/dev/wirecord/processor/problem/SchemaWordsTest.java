@@ -42,25 +42,26 @@ class SchemaWordsTest {
                   ]
                 }
                 """,
-                "[FieldName] Rule1.json:4: field A-b: \"A-b\" is not a name that Kafka has for fields. "
-                        + "Write `\"name\": \"AB\"`.",
-                "[EntityType] Rule1.json:10: field F: `\"entityType\": \"brokerId\"` belongs on int32, "
-                        + "and f is a String. Remove it.",
-                "[FlexibleOverrideType] Rule1.json:11: field G: Only strings and bytes may override flexible, "
-                        + "and g is an int. Remove `flexibleVersions`.",
-                "[TagMissing] Rule1.json:5: field B: Tagged 2+ needs a tag, and none is given. "
+                "[FieldName] Rule1.json:4: field A-b: The name of a field must be ASCII letters and digits, "
+                        + "starting with a letter, but was \"A-b\". " + "Write `\"name\": \"AB\"`.",
+                "[EntityType] Rule1.json:10: field F: `\"entityType\": \"brokerId\"` requires the type int32, "
+                        + "but f is a String. Remove it.",
+                "[FlexibleOverrideType] Rule1.json:11: field G: `flexibleVersions` applies only to a field of "
+                        + "strings or bytes, " + "but g is an int. Remove `flexibleVersions`.",
+                "[TagMissing] Rule1.json:5: field B: A field that is tagged in versions 2+ requires `tag`. "
                         + "Restore the released attributes, or for a new field add `\"tag\": 1`.",
-                "[TagBeforeFlexible] Rule1.json:12: field H: Tagged fields need flexible versions, which start at 2, "
+                "[TagBeforeFlexible] Rule1.json:12: field H: Tagged fields require flexible versions, which start at 2, "
                         + "but `taggedVersions` starts at 1. "
                         + "For a new field, write `\"versions\": \"2+\"` and `\"taggedVersions\": \"2+\"`. "
                         + "For a released untagged field, raise the message to \"0-5\" and write "
                         + "`\"versions\": \"0+\"` and `\"taggedVersions\": \"5+\"`.",
-                "[PrimitiveNullable] Rule1.json:9: field E: e is an int and cannot be null. "
+                "[PrimitiveNullable] Rule1.json:9: field E: e is an int, which cannot be null. "
                         + "Remove `nullableVersions`. To make an unreleased field optional, "
                         + "also wrap it in a nullable struct.",
-                "[DefaultNull] Rule1.json:6: field C: c is null by default in versions 0+, and nullable in none. "
+                "[DefaultNull] Rule1.json:6: field C: c is null by default, so it must be nullable in all of "
+                        + "its versions, 0+, but `nullableVersions` was \"none\". "
                         + "Restore the released attributes, or for a new field write `\"nullableVersions\": \"0+\"`.",
-                "[DefaultUnreadable] Rule1.json:7: field D: \"one\" is not a default for d: an int32 is a number from "
+                "[DefaultUnreadable] Rule1.json:7: field D: \"one\" is not a valid default for d: an int32 is a number from "
                         + "-2147483648 to 2147483647, decimal or 0x hex. "
                         + "Restore the released default, or for a new field correct or remove `default`.");
     }
@@ -78,9 +79,10 @@ class SchemaWordsTest {
                   ]
                 }
                 """,
-                "[RequestName] Rule1.json:3: \"Rule\" does not end in Request, and Kafka's requests do. "
+                "[RequestName] Rule1.json:3: The name of a request must end in Request, but was \"Rule\". "
                         + "Write `\"name\": \"RuleRequest\"`.",
-                "[StructNever] Rule1.json:6: field A.B: b is in versions 2+, and the struct around it only in 0-1. "
+                "[StructNever] Rule1.json:6: field A.B: b is never encoded, because it has versions 2+, "
+                        + "but the enclosing struct has only 0-1. "
                         + "Remove the field if no other message uses it. "
                         + "Write \"0+\" only if those versions are unreleased.");
     }

@@ -59,7 +59,8 @@ class LockWorkflowTest {
         assertNotEquals(0, reverted.status);
         assertTrue(reverted.output.contains("[LockFieldGone]") && reverted.output.contains(retired), reverted.output);
 
-        assertPasses("git checkout -q HEAD -- wire.lock");
+        assertTrue(reverted.output.contains("add 'Wire-Lock-Override: <reason>'"), reverted.output);
+
         write("String id", retired);
         assertPasses("mvn compile && git commit -qam retire");
         assertPasses(CI);
@@ -71,6 +72,32 @@ class LockWorkflowTest {
         assertPasses("git commit -q --allow-empty -m 'Free tag 0' -m 'Wire-Lock-Override: never deployed'");
 
         assertPasses(CI);
+    }
+
+    @Test
+    void aRevertThatIsPushedToMainFails() throws Exception {
+        assertPasses("git update-ref refs/remotes/origin/main HEAD");
+        assertTrue(run(CI).output.contains("[LockFieldGone]"));
+
+        assertPasses("git commit -q --allow-empty -m later && git update-ref refs/remotes/origin/main HEAD");
+        assertTrue(run("BEFORE_PUSH=$(git rev-parse HEAD~2)\n" + CI).output.contains("[LockFieldGone]"));
+    }
+
+    @Test
+    void theFirstLockPassesWithAMessage() throws Exception {
+        assertPasses("git rm -q wire.lock && git commit -qm none && git update-ref refs/remotes/origin/main HEAD");
+        assertPasses("mvn compile && git add . && git commit -qm lock");
+
+        assertEquals(new Result(0, "This is the first wire lock, so there is nothing to compare with.\n"), run(CI));
+    }
+
+    @Test
+    void aShallowCloneFailsWithAMessage() throws Exception {
+        Result shallow = run("git clone -q --depth 1 \"file://$PWD\" \"$OUTPUT/clone\" && cd \"$OUTPUT/clone\"\n" + CI);
+
+        assertEquals(
+                new Result(1, "The wire lock cannot be compared in a shallow clone. Fetch the whole history.\n"),
+                shallow);
     }
 
     private void write(String components, String members) throws IOException {
