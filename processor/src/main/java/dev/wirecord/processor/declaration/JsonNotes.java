@@ -36,7 +36,7 @@ final class JsonNotes {
     /** Checks the fields of the class. */
     void check() {
         // Without Jackson, or without any visible property, no mapper with Jackson's defaults writes the class.
-        boolean isBean = context.elements().getTypeElement("com.fasterxml.jackson.annotation.JsonProperty") != null
+        boolean isBean = hasJackson()
                 && hierarchy.fields().stream()
                         .anyMatch(field -> isVisible(field) && omission(field).isEmpty())
                 && ClassHierarchy.withSupertypes(type).noneMatch(each -> JsonAnnotations.has(each, "JsonAutoDetect"));
@@ -53,6 +53,15 @@ final class JsonNotes {
                                 type.getSimpleName(),
                                 reason));
             }
+        }
+    }
+
+    private boolean hasJackson() {
+        try {
+            return context.elements().getTypeElement("com.fasterxml.jackson.annotation.JsonProperty") != null;
+        } catch (RuntimeException e) {
+            // Eclipse's compiler throws for a missing type that a class file refers to, as TaggedFields does.
+            return false;
         }
     }
 
