@@ -1,7 +1,6 @@
 package dev.wirecord.processor.declaration;
 
 import dev.wirecord.processor.conversion.JdkConversion;
-import dev.wirecord.processor.conversion.JdkConversion.Type;
 import dev.wirecord.processor.conversion.TimeConversion;
 import dev.wirecord.processor.conversion.TimeStructConversion.Form;
 import java.util.Optional;
@@ -19,14 +18,15 @@ final class JdkTypes {
             return Optional.empty();
         }
         return switch (TypeNames.qualified(type)) {
-            case "java.util.Date" -> as(Type.DATE, TypeReader.scalar(TimeConversion.INSTANT));
-            case "java.sql.Timestamp" -> as(Type.TIMESTAMP, TimeStructs.read(Form.INSTANT, use, synthetic));
-            case "java.math.BigInteger" -> as(Type.BIG_INTEGER, synthetic.decimal(use));
+            case "java.util.Date" -> as(JdkConversion.Type.DATE, TypeReader.scalar(TimeConversion.INSTANT));
+            case "java.sql.Timestamp" ->
+                as(JdkConversion.Type.TIMESTAMP, TimeStructs.read(Form.INSTANT, use, synthetic));
+            case "java.math.BigInteger" -> as(JdkConversion.Type.BIG_INTEGER, synthetic.decimal(use));
             default -> Optional.empty();
         };
     }
 
-    private static Optional<JavaType> as(Type type, JavaType encoded) {
+    private static Optional<JavaType> as(JdkConversion.Type type, JavaType encoded) {
         return Optional.of(encoded.convertedBy(new JdkConversion(type, encoded.conversion())));
     }
 }

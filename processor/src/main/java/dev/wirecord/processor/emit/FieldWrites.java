@@ -39,7 +39,8 @@ final class FieldWrites {
         this.access = access;
         this.isSet = isSet;
         this.order = Stream.concat(
-                        access.parameters().stream().filter(access.writes()::containsKey),
+                        access.parameters().stream()
+                                .filter(parameter -> access.writes().containsKey(parameter)),
                         methods.struct().components().stream().filter(component -> !isParameter(component)))
                 .toList();
     }

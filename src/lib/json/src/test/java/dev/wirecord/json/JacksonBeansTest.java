@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
-import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -61,7 +60,7 @@ class JacksonBeansTest {
         public int lineCount = 2;
     }
 
-    @JsonTypeInfo(use = Id.NAME)
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
     static class Named {
         public String id = "17";
     }
@@ -73,7 +72,7 @@ class JacksonBeansTest {
     @JsonTypeName("renamed")
     static class Renamed extends Named {}
 
-    @JsonTypeInfo(use = Id.MINIMAL_CLASS)
+    @JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS)
     interface Minimal {}
 
     @KafkaEvent
@@ -82,13 +81,13 @@ class JacksonBeansTest {
     }
 
     @KafkaEvent
-    @JsonTypeInfo(use = Id.CLASS, include = As.WRAPPER_OBJECT)
+    @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS, include = As.WRAPPER_OBJECT)
     static class Wrapper {
         public List<Renamed> parts = List.of(new Renamed());
     }
 
     @KafkaEvent(byName = true)
-    @JsonTypeInfo(use = Id.NAME, include = As.EXISTING_PROPERTY, property = "type")
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = As.EXISTING_PROPERTY, property = "type")
     @JsonSubTypes({
         @JsonSubTypes.Type(value = PlacedEvent.class, name = "ORDER_PLACED"),
         @JsonSubTypes.Type(value = PaidEvent.class, name = "ORDER_PAID")
