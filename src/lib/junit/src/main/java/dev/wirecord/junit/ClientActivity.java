@@ -47,6 +47,7 @@ final class ClientActivity {
     private boolean commitsPromptly;
     private boolean hasUncommittedRecords;
     private long firedNanos;
+    private long deliveredNanos = System.nanoTime();
     private long lastNanos = System.nanoTime();
     private int inFlight;
     private long written;
@@ -93,6 +94,9 @@ final class ClientActivity {
                 .mapToLong(Delivery::count)
                 .sum();
         delivered += records;
+        if (records > 0) {
+            deliveredNanos = System.nanoTime();
+        }
         boolean isCommit = COMMITS.contains(api) && !hasFailed && (isWork || isRetry);
         hasUncommittedRecords = records > 0 || (hasUncommittedRecords && !isCommit);
         if (isWork) {
@@ -109,6 +113,13 @@ final class ClientActivity {
         isReacting = true;
         firedNanos = System.nanoTime();
         lastNanos = firedNanos;
+    }
+
+    /** Returns whether consumers may still be catching up after the fault, and the test has not waited for them. */
+    synchronized boolean isCatchingUp() {
+        long now = System.nanoTime();
+        return isReacting
+                && Math.min(now - firedNanos, now - deliveredNanos) / quietNanos < QUIET_PERIODS_IF_UNFINISHED;
     }
 
     /** Returns the number of records that were written to the mock or delivered to consumers. */

@@ -1,11 +1,8 @@
 package dev.wirecord.junit;
 
 import dev.wirecord.conversation.KafkaError;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /** The errors that fail a send without a retry, and leave the producer usable for the next run. */
 final class FatalErrors {
@@ -29,13 +26,8 @@ final class FatalErrors {
         }
         KafkaError error = fault.selector().error(fault.kind()).orElseThrow();
         String exception = Objects.requireNonNull(EXCEPTIONS.get(error));
-        // Causes can form a cycle.
-        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
-            if (cause.toString().contains(exception) || cause.toString().contains(error.name())) {
-                return true;
-            }
-        }
-        return false;
+        return Causes.of(thrown).stream()
+                .map(Throwable::toString)
+                .anyMatch(cause -> cause.contains(exception) || cause.contains(error.name()));
     }
 }

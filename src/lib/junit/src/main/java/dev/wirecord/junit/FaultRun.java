@@ -1,6 +1,7 @@
 package dev.wirecord.junit;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -19,13 +20,16 @@ final class FaultRun extends SweepRun
     private volatile boolean hasReportedError;
     private volatile boolean isLate;
 
+    /** The delay that explains why the test failed, if one does. */
+    private volatile Optional<String> excusedDelay = Optional.empty();
+
     FaultRun(Fault fault, FaultSweep sweep, Baseline baseline, Summary summary) {
         super(sweep);
         this.fault = fault;
         Duration outage = Duration.ofMillis(sweep.outageMillis());
         this.injection = switch (fault.kind()) {
             case REBALANCE_AFTER_DELIVERY -> new DeliveryRebalance(fault);
-            case ROLLING_DEPLOYMENT -> new RollingDeployment(fault, outage);
+            case ROLLING_DEPLOYMENT -> new RollingDeployment(fault, outage, otherMember);
             default -> new FaultRule(fault, outage);
         };
         this.baseline = baseline;
@@ -138,10 +142,25 @@ final class FaultRun extends SweepRun
                             + " earlier run: " + failure,
                     failure);
         }
+        if (excusedDelay.isEmpty() && mayBeTimeout(failure)) {
+            excusedDelay = injection.excessDelay();
+        }
+        if (excusedDelay.isPresent()) {
+            throw new TestAbortedException(
+                    "The test ended before the application could catch up: " + fault.name() + ". " + excusedDelay.get()
+                            + "\n" + failure,
+                    failure);
+        }
         if (!FatalErrors.isReportedBy(failure, fault) && !hasStoppedStreams()) {
             throw new AssertionError(explain(failure), failure);
         }
         hasReportedError = true;
+    }
+
+    /** Returns whether more time might have prevented a failure. Tests report an expired wait with all kinds of exceptions. */
+    private boolean mayBeTimeout(Throwable failure) {
+        return mock().filter(swept -> swept.activity().isCatchingUp()).isPresent()
+                && Causes.of(failure).stream().noneMatch(Causes::isClientError);
     }
 
     private boolean hasStoppedStreams() {
@@ -171,7 +190,13 @@ final class FaultRun extends SweepRun
 
     @Override
     public void testSuccessful(ExtensionContext context) {
-        report(hasReportedError ? Summary.Result.REPORTED_ERROR : isLate ? Summary.Result.LATE : Summary.Result.PASSED);
+        if (hasReportedError) {
+            report(Summary.Result.REPORTED_ERROR);
+        } else if (isLate) {
+            report(Summary.Result.LATE);
+        } else {
+            report(injection.whyIneffective().isPresent() ? Summary.Result.NO_EFFECT : Summary.Result.PASSED);
+        }
     }
 
     @Override
@@ -188,6 +213,9 @@ final class FaultRun extends SweepRun
     }
 
     private void report(Summary.Result result) {
+        if (result != Summary.Result.FAILED) {
+            excusedDelay.or(injection::whyIneffective).ifPresent(reason -> summary.addIneffective(fault, reason));
+        }
         summary.add(fault, result, injection.hasFired(), injection.hasHitOtherTopic());
     }
 }

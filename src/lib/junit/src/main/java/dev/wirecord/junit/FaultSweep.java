@@ -54,7 +54,7 @@ public @interface FaultSweep {
      * Returns whether the sweep uses every fault and check, including those of later releases, which can fail a test that passes
      * today. It implies {@link #fatalErrors}, adds rebalances, rolling deployments and the loss of an {@code acks=1} record, and fails if a group stalls
      * or the assertions cannot have seen a duplicate write. Clients with which the test only feeds or observes the application get
-     * no faults.
+     * no faults. With an {@link OtherMember} parameter, the other member of a rolling deployment also consumes records.
      *
      * <p>Without this option, a sweep keeps its faults and checks from release to release, and its summary names what
      * it leaves out. With it, a strict mock with a share group also gets leader moves.
@@ -89,7 +89,9 @@ public @interface FaultSweep {
      * <p>The producer requires {@code delivery.timeout.ms >= linger.ms + request.timeout.ms}. On a busy machine a short
      * client timeout can expire without a fault, so raise it together with this duration.
      *
-     * <p>In a rolling deployment, the other member keeps the partitions for half of this duration.
+     * <p>In a rolling deployment, the other member keeps its partitions for half of this duration. Records also wait for the
+     * consumer's heartbeats. If they wait longer than this duration, and the test fails before the application has caught up,
+     * the run is aborted.
      */
     long outageMillis() default 2000;
 

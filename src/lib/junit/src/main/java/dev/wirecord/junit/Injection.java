@@ -1,5 +1,6 @@
 package dev.wirecord.junit;
 
+import java.util.Optional;
 import java.util.Set;
 
 /** Injects one fault into a mock. Implementations are thread-safe. */
@@ -16,6 +17,16 @@ interface Injection {
     /** Returns whether the clients have felt the fault. */
     default boolean hasTakenEffect() {
         return hasFired();
+    }
+
+    /** Returns why the fault has tested nothing although it has fired, and the setting that would help. */
+    default Optional<String> whyIneffective() {
+        return Optional.empty();
+    }
+
+    /** Returns a description of the delay, if the fault has kept records from the application for longer than an outage. */
+    default Optional<String> excessDelay() {
+        return Optional.empty();
     }
 
     /** Returns the ids of the clients that the fault has hit. */

@@ -9,53 +9,74 @@ import dev.wirecord.net.internal.probe.ObservedGroup;
 import dev.wirecord.net.internal.probe.TopicPartition;
 import dev.wirecord.net.rule.Rules;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets another member join a group, take a consumer's partitions and leave. A consumer learns of a rebalance only from a
- * heartbeat, so its first records are delayed until it sends one. The revocation then comes while it processes them.
+ * Lets another member join a group, take half of a consumer's partitions and leave. A consumer learns of a rebalance only from a
+ * heartbeat, so its records are withheld until it sends one. The revocation then comes while it processes them.
  */
 final class RollingDeployment implements Injection {
 
     /** The assignors whose assignments have no user data, so that the mock can change them. */
     private static final Set<String> ASSIGNORS = Set.of("range", "roundrobin", "sticky", "cooperative-sticky");
 
-    /** Exceeds the default heartbeat intervals of both group protocols. */
+    /** The default session timeout, which the heartbeat interval must be below. */
+    private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(45);
+
+    /** The time for a group to rebalance. It exceeds the default heartbeat intervals of both group protocols. */
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(6);
+
+    /** The time for a consumer to fetch again after an empty response. */
+    private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(1);
 
     /** The time for poll() to return the records. A consumer drops those that it has only fetched when it is revoked. */
     private static final Duration POLL_TIME = Duration.ofMillis(100);
 
     private final Fault fault;
     private final Duration outage;
+    private final OtherMember otherMember;
     private final FirstDeliveries deliveries;
 
     /** The first fetch offsets, by client id. */
     private final Map<String, Map<TopicPartition, Long>> startOffsets = new HashMap<>();
 
+    /** The partitions of which the consumer has got records since their release, or since the other member left. */
+    private final Set<TopicPartition> delivered = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger heartbeats = new AtomicInteger();
+
+    /** How long records have waited for the consumer's heartbeats. */
+    private final AtomicLong delayNanos = new AtomicLong();
+
     private @Nullable Thread member;
-    private boolean isStopped;
+    private volatile boolean isStopped;
     private volatile FirstDeliveries.@Nullable Hit hit;
-    private volatile boolean hasHeartbeat;
-    private volatile boolean isDelivered;
+    private volatile boolean isReleased;
     private volatile boolean isJoinOver;
     private volatile boolean hasRevoked;
     private volatile boolean hasHitOtherTopic;
+    private volatile Optional<String> whyIneffective = Optional.empty();
 
     /**
      * Creates the fault.
      *
-     * @param outage limits the delay of the first records, because a test that is swept already tolerates that much
+     * @param outage the delay that a swept test must tolerate
      */
-    RollingDeployment(Fault fault, Duration outage) {
+    RollingDeployment(Fault fault, Duration outage, OtherMember otherMember) {
         this.fault = fault;
         this.outage = outage;
+        this.otherMember = otherMember;
         this.deliveries = new FirstDeliveries(fault);
     }
 
@@ -70,28 +91,27 @@ final class RollingDeployment implements Injection {
         synchronized (faults) {
             for (Class<?> api : List.of(FetchRequest.class, ShareFetchRequest.class)) {
                 faults.on(api, Object.class).changeWithContext((request, response, context) -> {
-                    if (startsAt(mock, request, response, context.clientId())) {
-                        Poller.await(() -> isDelivered, outage.plus(STEP_TIMEOUT));
-                    }
-                    return response;
+                    observe(mock, request, response, context.clientId());
+                    return request instanceof FetchRequest fetch && hitClients().contains(context.clientId())
+                            ? withhold(mock, fetch, response)
+                            : response;
                 });
             }
             for (Class<?> api : List.of(HeartbeatRequest.class, ConsumerGroupHeartbeatRequest.class)) {
                 faults.on(api, Object.class)
-                        .whereWithContext((request, context) ->
-                                !isJoinOver && hitClients().contains(context.clientId()))
+                        .whereWithContext((request, context) -> hitClients().contains(context.clientId()))
                         .runBefore(request -> {
-                            hasHeartbeat = true;
+                            heartbeats.incrementAndGet();
                             Poller.await(() -> isJoinOver, STEP_TIMEOUT);
                         });
             }
         }
     }
 
-    /** Starts the other member if a response has the fault's delivery, and returns whether it has. */
-    private synchronized boolean startsAt(SweptMock mock, Object request, Object response, String clientId) {
-        if (hit != null || isStopped) {
-            return false;
+    /** Notes where a client starts to fetch, and starts the other member if the response has the fault's delivery. */
+    private synchronized void observe(SweptMock mock, Object request, Object response, String clientId) {
+        if (isJoinOver || isStopped) {
+            return;
         }
         MockProbe probe = mock.probe();
         Map<TopicPartition, Long> starts = startOffsets.computeIfAbsent(clientId, any -> new HashMap<>());
@@ -106,52 +126,144 @@ final class RollingDeployment implements Injection {
         Delivery.in(response, probe).forEach(each -> starts.putIfAbsent(each.partition(), each.start()));
         FirstDeliveries.Hit found = deliveries.find(mock, response, clientId).orElse(null);
         if (found == null || !(request instanceof FetchRequest)) {
-            return false;
+            return;
         }
-        String groupId = found.group().groupId();
-        // A group in production has committed before. Otherwise auto.offset.reset=latest would skip records.
-        starts.forEach((partition, offset) -> probe.commitIfAbsent(groupId, partition, offset));
-        mock.strict().orElseThrow().consumption().onFence(clientId, groupId);
+        mock.strict()
+                .orElseThrow()
+                .consumption()
+                .onFence(clientId, found.group().groupId());
         hasHitOtherTopic = fault.isMissedBy(List.of(found.delivery().partition()), mock.kafka());
         hit = found;
-        member = new Thread(() -> joinAndLeave(mock, groupId, clientId), "wirecord-rolling-deployment");
+        member = new Thread(() -> deploy(mock, found.group().groupId(), clientId), "wirecord-rolling-deployment");
         member.setDaemon(true);
         member.start();
-        return true;
     }
 
-    private void joinAndLeave(SweptMock mock, String groupId, String clientId) {
+    /** Responds as to a long poll that finds no records, so that neither the request nor a heartbeat behind it times out. */
+    private Object withhold(SweptMock mock, FetchRequest request, Object response) {
+        List<Delivery> records = Delivery.in(response, mock.probe());
+        if (!records.isEmpty()
+                && !Poller.await(() -> isReleased, Duration.ofMillis(Math.max(1, request.maxWaitMs())))) {
+            return FirstRecord.keep(response, partition -> false, mock.probe());
+        }
+        records.forEach(each -> delivered.add(each.partition()));
+        return response;
+    }
+
+    private void deploy(SweptMock mock, String groupId, String clientId) {
+        Takeover takeover;
         MockProbe.JoinedMember joined;
         try {
-            await(mock, () -> hasHeartbeat, outage);
-            isDelivered = true;
-            await(mock, () -> false, POLL_TIME);
-            joined = Thread.currentThread().isInterrupted()
+            releaseAtHeartbeat(mock, groupId, clientId);
+            commitStartOffsets(mock, groupId, clientId);
+            takeover = Takeover.ofHalf(mock.probe(), groupId, clientId, delivered);
+            joined = isStopped || takeover.partitions().isEmpty()
                     ? null
-                    : mock.probe().joinGroup(groupId, clientId).orElse(null);
+                    : mock.probe().joinGroup(groupId, takeover.partitions()).orElse(null);
         } finally {
-            isDelivered = true;
+            isReleased = true;
             isJoinOver = true;
         }
         if (joined == null) {
             return;
         }
         try {
-            hasRevoked = await(mock, joined::hasPartitions, STEP_TIMEOUT);
-            await(mock, () -> !hasRevoked, outage.dividedBy(2));
+            boolean isRevoked = await(mock, joined::hasPartitions, STEP_TIMEOUT);
+            if (isRevoked && otherMember.isEnabled()) {
+                consume(takeover);
+            }
+            hasRevoked = isRevoked;
+            await(mock, () -> !isRevoked, outage.dividedBy(2));
         } finally {
+            delivered.clear();
             joined.leave();
+        }
+        awaitReturn(mock, takeover, clientId);
+    }
+
+    private void releaseAtHeartbeat(SweptMock mock, String groupId, String clientId) {
+        awaitHeartbeat(mock, () -> isStopped || !isMember(mock, groupId, clientId), () -> true);
+        isReleased = true;
+        if (heartbeats.get() == 0) {
+            whyIneffective = Optional.of("The consumer sent no heartbeat while its records were withheld."
+                    + " Lower heartbeat.interval.ms, or group.consumer.heartbeat.interval.ms on the mock.");
+        } else if (!await(mock, () -> !delivered.isEmpty(), FETCH_TIMEOUT)) {
+            whyIneffective = Optional.of("The consumer did not fetch its records before the revocation."
+                    + " Let it poll at least once per second, with a fetch.max.wait.ms below that.");
+        }
+        await(mock, () -> false, POLL_TIME);
+    }
+
+    /** A group in production has committed before. Otherwise auto.offset.reset=latest would skip records. */
+    private synchronized void commitStartOffsets(SweptMock mock, String groupId, String clientId) {
+        startOffsets
+                .getOrDefault(clientId, Map.of())
+                .forEach((partition, offset) -> mock.probe().commitIfAbsent(groupId, partition, offset));
+    }
+
+    private void consume(Takeover takeover) {
+        takeover.consume(otherMember);
+        if (!otherMember.hasConsumed()) {
+            whyIneffective = whyIneffective.or(() -> Optional.of("The other member found no uncommitted records."
+                    + " Add more records to each partition, or lower max.poll.records."));
         }
     }
 
-    /** Waits for a condition, and makes the test's reads wait too. */
-    private static boolean await(SweptMock mock, BooleanSupplier condition, Duration timeout) {
-        return Poller.await(
+    /** Waits until the group has the partitions back. A classic member learns that they are free only from its next heartbeat. */
+    private void awaitReturn(SweptMock mock, Takeover takeover, String clientId) {
+        // The next run on a shared mock must start with a stable group.
+        BooleanSupplier isOver = () -> takeover.isReturned()
+                || !isMember(mock, takeover.groupId(), clientId)
+                || (isStopped && !mock.isShared());
+        BooleanSupplier delaysTest = () -> hasRevoked && (otherMember.hasConsumed() || takeover.hasLag());
+        awaitHeartbeat(mock, isOver, delaysTest);
+        Poller.await(
                 () -> {
-                    mock.activity().onFault(FetchRequest.class);
-                    return condition.getAsBoolean();
+                    if (delaysTest.getAsBoolean()) {
+                        mock.activity().onFault(FetchRequest.class);
+                    }
+                    return isOver.getAsBoolean();
                 },
-                timeout);
+                STEP_TIMEOUT);
+        if (delaysTest.getAsBoolean()) {
+            // A long poll for the other partitions can delay the first fetch.
+            await(mock, () -> !Collections.disjoint(delivered, takeover.partitions()), FETCH_TIMEOUT);
+        }
+    }
+
+    /** Waits for the consumer's next heartbeat. While that delays the test, it counts the time and makes the test's reads wait. */
+    private void awaitHeartbeat(SweptMock mock, BooleanSupplier isOver, BooleanSupplier delaysTest) {
+        // The first heartbeat can arrive before this thread has started.
+        int earlier = isReleased ? heartbeats.get() : 0;
+        AtomicLong last = new AtomicLong(System.nanoTime());
+        Poller.await(
+                () -> {
+                    long now = System.nanoTime();
+                    long elapsed = now - last.getAndSet(now);
+                    if (delaysTest.getAsBoolean()) {
+                        delayNanos.addAndGet(elapsed);
+                        mock.activity().onFault(FetchRequest.class);
+                    }
+                    return heartbeats.get() > earlier || isOver.getAsBoolean();
+                },
+                HEARTBEAT_TIMEOUT);
+    }
+
+    private static boolean isMember(SweptMock mock, String groupId, String clientId) {
+        return Takeover.group(mock.probe(), groupId)
+                .filter(group -> group.assignments().containsKey(clientId))
+                .isPresent();
+    }
+
+    /** Waits for a condition until the run ends, and makes the test's reads wait too. */
+    private boolean await(SweptMock mock, BooleanSupplier condition, Duration timeout) {
+        return Poller.await(
+                        () -> {
+                            mock.activity().onFault(FetchRequest.class);
+                            return isStopped || condition.getAsBoolean();
+                        },
+                        timeout)
+                && !isStopped;
     }
 
     @Override
@@ -162,9 +274,22 @@ final class RollingDeployment implements Injection {
             started = member;
         }
         if (started != null) {
-            started.interrupt();
-            Poller.await(() -> !started.isAlive(), STEP_TIMEOUT);
+            Poller.await(() -> !started.isAlive(), HEARTBEAT_TIMEOUT.plus(STEP_TIMEOUT));
         }
+    }
+
+    @Override
+    public Optional<String> whyIneffective() {
+        return whyIneffective;
+    }
+
+    @Override
+    public Optional<String> excessDelay() {
+        return delayNanos.get() <= outage.toNanos()
+                ? Optional.empty()
+                : Optional.of(
+                        "Records waited longer than outageMillis for the consumer's heartbeats. Let the test wait longer,"
+                                + " or lower heartbeat.interval.ms, or group.consumer.heartbeat.interval.ms on the mock.");
     }
 
     @Override
@@ -193,7 +318,7 @@ final class RollingDeployment implements Injection {
         GroupDelivery delivery = Objects.requireNonNull(hit).group();
         return "Another member joined group \"" + delivery.groupId() + "\" after the first records of topic \""
                 + delivery.topic()
-                + "\", took the partitions and left. Check onPartitionsRevoked, and what the consumer"
+                + "\", took half of the partitions and left. Check onPartitionsRevoked, and what the consumer"
                 + " commits, pauses or resumes afterwards. To reproduce, rerun this invocation.";
     }
 }

@@ -16,6 +16,7 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
     enum Result {
         PASSED("passed"),
         REPORTED_ERROR("passed by throwing the fatal error"),
+        NO_EFFECT("did not take effect"),
         FAILED("failed"),
         ABORTED("aborted"),
         LATE("took effect only after the assertions"),
@@ -32,6 +33,7 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
     private final FaultSweep sweep;
     private final Plan plan;
     private final Map<Fault, Result> results = new HashMap<>();
+    private final Map<Fault, String> ineffective = new HashMap<>();
     private final Set<Fault> fired = new HashSet<>();
     private final Set<String> coveredPairs = new HashSet<>();
     private final MissedDuplicates duplicates = new MissedDuplicates();
@@ -48,9 +50,14 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
         if (hasFired) {
             fired.add(fault);
         }
-        if (hasFired && !hasHitOtherTopic && result != Result.LATE) {
+        if (hasFired && !hasHitOtherTopic && result != Result.LATE && !ineffective.containsKey(fault)) {
             coveredPairs.add(fault.pair());
         }
+    }
+
+    /** Notes why a fault covers nothing. Call it before {@link #add}. */
+    synchronized void addIneffective(Fault fault, String reason) {
+        ineffective.put(fault, reason);
     }
 
     /** Notes the duplicate writes of a run whose assertions have passed. */
@@ -103,6 +110,11 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
             if (!names.isEmpty()) {
                 text.append("\n  ").append(names.size()).append(' ').append(result.description);
                 text.append(result == Result.PASSED ? "" : ": " + String.join("; ", names));
+                plan.faults().stream()
+                        .filter(fault -> results.get(fault) == result && ineffective.containsKey(fault))
+                        .map(ineffective::get)
+                        .distinct()
+                        .forEach(reason -> text.append("\n    ").append(reason));
             }
         }
         if (plan.leftOut() > 0) {

@@ -11,6 +11,9 @@ import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestWatcher;
@@ -21,10 +24,12 @@ abstract class SweepRun
                 BeforeEachCallback,
                 BeforeTestExecutionCallback,
                 InvocationInterceptor,
+                ParameterResolver,
                 AfterEachCallback,
                 TestWatcher {
 
     final FaultSweep sweep;
+    final OtherMember otherMember = new OtherMember();
     private volatile boolean usesInjectedMock;
     private volatile @Nullable SweptMock mock;
 
@@ -48,6 +53,21 @@ abstract class SweepRun
     @Override
     public final List<Extension> getAdditionalExtensions() {
         return List.of(this);
+    }
+
+    @Override
+    public final boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == OtherMember.class;
+    }
+
+    @Override
+    public final OtherMember resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        if (!sweep.strict()) {
+            throw new ParameterResolutionException("An OtherMember parameter requires @FaultSweep(strict = true),"
+                    + " because only a strict sweep has rolling deployments");
+        }
+        otherMember.enable();
+        return otherMember;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.wirecord.junit;
 
+import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.internal.probe.MockObserver;
 import dev.wirecord.net.internal.probe.MockProbe;
@@ -23,6 +24,7 @@ final class SweptMock implements MockObserver {
     private final boolean isShared;
     private final MockProbe probe;
     private final ClientActivity activity;
+    private final ProducerSequences sequences;
     private final Predicate<String> isNamed;
     private final Optional<StrictChecks> strict;
     private final AtomicReference<Runnable> atFirstVerify = new AtomicReference<>(() -> {});
@@ -44,6 +46,7 @@ final class SweptMock implements MockObserver {
         this.isShared = isShared;
         this.probe = MockProbes.of(kafka);
         this.activity = new ClientActivity(probe, Duration.ofMillis(sweep.quietMillis()), baseline);
+        this.sequences = new ProducerSequences(probe);
         List<Pattern> names = Stream.of(sweep.testClients())
                 .map(id -> Pattern.compile(Pattern.quote(id) + "(-\\d+)?"))
                 .toList();
@@ -103,6 +106,9 @@ final class SweptMock implements MockObserver {
     @Override
     public Consumer<ObservedResponse> onRequest(Object request, RequestContext context) {
         hasRequests = true;
+        if (isShared && request instanceof ProduceRequest produce) {
+            sequences.onRequest(produce);
+        }
         Consumer<ObservedResponse> listener = activity.onRequest(request, context.clientId());
         if (strict.isPresent()) {
             listener = strict.get().onRequest(request, context.clientId()).andThen(listener);
@@ -152,6 +158,7 @@ final class SweptMock implements MockObserver {
             probe.detach();
             if (isShared) {
                 kafka.clear();
+                sequences.allowNext();
             }
         }
     }

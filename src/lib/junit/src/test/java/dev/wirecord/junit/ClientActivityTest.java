@@ -83,9 +83,15 @@ class ClientActivityTest {
         }
 
         @Override
-        public Optional<JoinedMember> joinGroup(String groupId, String clientId) {
+        public Optional<JoinedMember> joinGroup(String groupId, Set<TopicPartition> partitions) {
             return Optional.empty();
         }
+
+        @Override
+        public void commit(String groupId, TopicPartition partition, long offset) {}
+
+        @Override
+        public void allowSequence(TopicPartition partition, long producerId, short epoch, int sequence) {}
 
         @Override
         public void commitIfAbsent(String groupId, TopicPartition partition, long offset) {}

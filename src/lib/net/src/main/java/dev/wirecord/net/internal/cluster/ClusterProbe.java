@@ -166,8 +166,23 @@ public final class ClusterProbe implements MockProbe {
     }
 
     @Override
-    public Optional<JoinedMember> joinGroup(String groupId, String clientId) {
-        return lock.call(() -> groups.addSimulatedMember(groupId, clientId)).map(member -> new JoinedMember() {
+    public void commit(String groupId, TopicPartition partition, long offset) {
+        lock.run(() -> groups.commit(groupId, partition.topic(), partition.partition(), offset));
+    }
+
+    @Override
+    public void allowSequence(TopicPartition partition, long producerId, short epoch, int sequence) {
+        lock.run(() -> topics.find(partition.topic())
+                .flatMap(topic -> topic.partition(partition.partition()))
+                .ifPresent(found -> found.log().allowSequence(producerId, epoch, sequence)));
+    }
+
+    @Override
+    public Optional<JoinedMember> joinGroup(String groupId, Set<TopicPartition> partitions) {
+        var taken = partitions.stream()
+                .map(each -> new dev.wirecord.net.mock.group.TopicPartition(each.topic(), each.partition()))
+                .collect(Collectors.toSet());
+        return lock.call(() -> groups.addSimulatedMember(groupId, taken)).map(member -> new JoinedMember() {
             @Override
             public boolean hasPartitions() {
                 return lock.call(member::hasPartitions);

@@ -54,8 +54,14 @@ public interface MockProbe {
     /** Commits an offset for a group, unless it has one for the partition. */
     void commitIfAbsent(String groupId, TopicPartition partition, long offset);
 
-    /** Adds a member that takes a client's partitions; empty unless it is a consumer group or a stable classic group. */
-    Optional<JoinedMember> joinGroup(String groupId, String clientId);
+    /** Commits an offset for a group. */
+    void commit(String groupId, TopicPartition partition, long offset);
+
+    /** Lets a producer's next batch in a partition start at a sequence number, in addition to the expected one. */
+    void allowSequence(TopicPartition partition, long producerId, short epoch, int sequence);
+
+    /** Adds a member that takes some partitions; empty unless it is a consumer group or a stable classic group. */
+    Optional<JoinedMember> joinGroup(String groupId, Set<TopicPartition> partitions);
 
     /** A simulated group member, which neither consumes nor commits. */
     interface JoinedMember {

@@ -1,7 +1,7 @@
 package dev.wirecord.net.mock.group;
 
 /**
- * Another member of a group, as the real members experience it: they must revoke their partitions, and get them back when it
+ * Another member of a group, as the real members experience it: they must revoke its partitions, and get them back when it
  * leaves. It is not listed among the members, and neither consumes nor commits.
  */
 public interface SimulatedMember {

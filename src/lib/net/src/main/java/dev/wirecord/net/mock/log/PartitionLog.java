@@ -104,6 +104,14 @@ public final class PartitionLog {
                 .toList();
     }
 
+    /** Lets a producer's next batch start at a sequence number, in addition to the expected one. */
+    public void allowSequence(long producerId, short epoch, int sequence) {
+        ProducerState producer = producers.get(producerId);
+        if (producer != null) {
+            producer.allowSequence(epoch, sequence);
+        }
+    }
+
     /** Returns the size of the log. */
     public long sizeInBytes() {
         return batches.isEmpty() ? 0 : endBytes - batches.get(0).start();

@@ -16,12 +16,15 @@ final class ProducerState {
     /** The maximum number of in-flight batches of an idempotent producer. */
     private static final int MAX_CACHED_BATCHES = 5;
 
+    private record Sequence(short epoch, int number) {}
+
     private final Deque<StoredBatch> last = new ArrayDeque<>();
     private short epoch = -1;
     private int lastSequence = -1;
     private long lastTimestamp = -1;
     private int coordinatorEpoch = -1;
     private OptionalLong transactionStart = OptionalLong.empty();
+    private Optional<Sequence> allowed = Optional.empty();
 
     /** Returns an independent copy. */
     ProducerState copy() {
@@ -32,7 +35,13 @@ final class ProducerState {
         copy.lastTimestamp = lastTimestamp;
         copy.coordinatorEpoch = coordinatorEpoch;
         copy.transactionStart = transactionStart;
+        copy.allowed = allowed;
         return copy;
+    }
+
+    /** Lets the next batch start at a sequence number, in addition to the expected one. */
+    void allowSequence(short batchEpoch, int sequence) {
+        allowed = Optional.of(new Sequence(batchEpoch, sequence));
     }
 
     /** Returns the stored batch of which this one is a retry. */
@@ -51,7 +60,8 @@ final class ProducerState {
         // All records of the producer may have been deleted; then any sequence number is accepted.
         boolean isKnown = epoch >= 0;
         int expected = batch.producerEpoch() == epoch ? lastSequence + 1 & Integer.MAX_VALUE : 0;
-        if (isKnown && batch.baseSequence() != expected) {
+        boolean isAllowed = allowed.equals(Optional.of(new Sequence(batch.producerEpoch(), batch.baseSequence())));
+        if (isKnown && batch.baseSequence() != expected && !isAllowed) {
             throw new ApiErrorException(
                     KafkaError.OUT_OF_ORDER_SEQUENCE_NUMBER,
                     "base sequence of producer " + batch.producerId() + " must be " + expected + ", but was "
@@ -76,6 +86,7 @@ final class ProducerState {
     void append(RecordBatch batch, StoredBatch stored) {
         begin(batch.producerEpoch());
         lastSequence = batch.lastSequence();
+        allowed = Optional.empty();
         lastTimestamp = stored.maxTimestamp();
         last.add(stored);
         if (last.size() > MAX_CACHED_BATCHES) {

@@ -86,9 +86,11 @@ public final class ClassicGroup implements Group {
         generations.adopt(generation, members);
     }
 
-    /** Adds a simulated member that takes all partitions; empty unless the group is stable. */
-    public Optional<SimulatedMember> addSimulatedMember() {
-        return generations.state() == State.STABLE ? Optional.of(generations.addSimulatedMember()) : Optional.empty();
+    /** Adds a simulated member that takes some partitions; empty unless the group is stable. */
+    public Optional<SimulatedMember> addSimulatedMember(Set<TopicPartition> partitions) {
+        return generations.state() == State.STABLE
+                ? Optional.of(generations.addSimulatedMember(partitions))
+                : Optional.empty();
     }
 
     /** Returns the members in join order. */

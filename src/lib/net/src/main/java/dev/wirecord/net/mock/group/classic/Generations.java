@@ -14,6 +14,7 @@ import dev.wirecord.net.mock.group.Alarm;
 import dev.wirecord.net.mock.group.ClassicClient;
 import dev.wirecord.net.mock.group.SimulatedMember;
 import dev.wirecord.net.mock.group.Timer;
+import dev.wirecord.net.mock.group.TopicPartition;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 /**
  * The rebalances of a classic group. In each generation all members join, and then wait until the leader sends the
@@ -61,9 +63,11 @@ final class Generations {
     private String protocol = "";
     private boolean isFirstRebalance;
     private boolean hasNewcomers;
-    private boolean hasSimulatedMember;
 
-    /** Whether the simulated member has all partitions of the current generation. */
+    /** The partitions of the simulated member; empty if there is none. */
+    private Set<TopicPartition> simulated = Set.of();
+
+    /** Whether the current generation's assignments lack the partitions of the simulated member. */
     private boolean isAssignmentWithheld;
 
     Generations(Timer timer, ClassicSettings settings, Roster roster) {
@@ -240,30 +244,38 @@ final class Generations {
     }
 
     /**
-     * Returns whether the join phase stays open until the simulated member leaves. Members that have revoked everything then get
-     * their partitions back at once, and not a heartbeat interval later.
+     * Returns whether the join phase stays open until the simulated member leaves. If it takes all partitions, the members then
+     * get them back at once, and not a heartbeat interval later.
      */
     private boolean awaitsSimulatedMember() {
-        return hasSimulatedMember
-                && !roster.isEmpty()
-                && roster.all(member -> ConsumerMetadata.subscription(member.metadata(protocol)).stream()
-                        .flatMap(subscription -> subscription.ownedPartitions().stream())
-                        .allMatch(topic -> topic.partitions().isEmpty()));
+        return !simulated.isEmpty()
+                && haveRevoked()
+                && roster.all(member -> simulated.containsAll(ConsumerMetadata.partitions(member.assignment())));
     }
 
-    /** Starts a rebalance in which a simulated member takes all partitions. The group must be stable. */
-    SimulatedMember addSimulatedMember() {
-        hasSimulatedMember = true;
+    /** Returns whether no member has joined as the owner of one of the simulated member's partitions. */
+    private boolean haveRevoked() {
+        return !roster.isEmpty()
+                && roster.all(member -> ConsumerMetadata.subscription(member.metadata(protocol)).stream()
+                        .flatMap(subscription -> subscription.ownedPartitions().stream())
+                        .flatMap(topic ->
+                                topic.partitions().stream().map(index -> new TopicPartition(topic.topic(), index)))
+                        .noneMatch(simulated::contains));
+    }
+
+    /** Starts a rebalance in which a simulated member takes some partitions. The group must be stable. */
+    SimulatedMember addSimulatedMember(Set<TopicPartition> partitions) {
+        simulated = Set.copyOf(partitions);
         rebalance();
         return new SimulatedMember() {
             @Override
             public boolean hasPartitions() {
-                return isAssignmentWithheld || (haveAllJoined() && awaitsSimulatedMember());
+                return (isAssignmentWithheld && haveRevoked()) || (haveAllJoined() && awaitsSimulatedMember());
             }
 
             @Override
             public void leave() {
-                hasSimulatedMember = false;
+                simulated = Set.of();
                 if (state == State.JOINING || (state == State.STABLE && isAssignmentWithheld)) {
                     rebalance();
                 }
@@ -323,9 +335,12 @@ final class Generations {
     private void assign(List<SyncGroupRequestAssignment> assignments) {
         Map<String, ByteBuffer> byMember = new HashMap<>();
         assignments.forEach(each -> byMember.put(each.memberId(), each.assignment()));
-        isAssignmentWithheld = hasSimulatedMember;
+        isAssignmentWithheld = !simulated.isEmpty();
         if (isAssignmentWithheld) {
-            byMember.replaceAll((member, assignment) -> ConsumerMetadata.assignment(Set.of()));
+            byMember.replaceAll(
+                    (member, assignment) -> ConsumerMetadata.assignment(ConsumerMetadata.partitions(assignment).stream()
+                            .filter(partition -> !simulated.contains(partition))
+                            .collect(Collectors.toSet())));
         }
         state = State.STABLE;
         for (ClassicMember member : roster.members()) {

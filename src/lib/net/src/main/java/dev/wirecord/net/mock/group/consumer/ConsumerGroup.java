@@ -19,6 +19,7 @@ import dev.wirecord.net.mock.group.Timer;
 import dev.wirecord.net.mock.group.TopicPartition;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class ConsumerGroup implements Group {
     /** The first OffsetCommit version that members of a consumer group may use. */
     private static final int FIRST_COMMIT = 9;
 
-    /** The heartbeat interval of a member that waits for the partitions of a simulated member. */
+    /** The heartbeat interval while a simulated member has partitions, so that they return promptly. */
     private static final int DISPLACED_HEARTBEAT_MILLIS = 100;
 
     private final Timer timer;
@@ -51,8 +52,8 @@ public final class ConsumerGroup implements Group {
     private Set<ReadableTopic> subscribed = Set.of();
     private Runnable onlyClassic = () -> {};
 
-    /** The client id of the member whose partitions a simulated member takes. */
-    private @Nullable String displacedClient;
+    /** The partitions of the simulated member; empty if there is none. */
+    private Set<TopicIdPartition> simulated = Set.of();
 
     /** The initial value is the same as on brokers. */
     private int epoch = 1;
@@ -148,39 +149,45 @@ public final class ConsumerGroup implements Group {
                 .memberId(member.id())
                 .memberEpoch(member.epoch())
                 .heartbeatIntervalMs(
-                        isDisplaced(member)
-                                ? DISPLACED_HEARTBEAT_MILLIS
-                                : (int) settings.get().heartbeat().toMillis())
+                        simulated.isEmpty() ? (int) settings.get().heartbeat().toMillis() : DISPLACED_HEARTBEAT_MILLIS)
                 .assignment(isWhole || !before.equals(member.assigned()) ? assignment(member) : null)
                 .build();
     }
 
-    /** Adds a simulated member that takes the partitions of a client. */
-    public SimulatedMember addSimulatedMember(String clientId) {
-        displacedClient = clientId;
+    /** Adds a simulated member that takes some partitions. */
+    public SimulatedMember addSimulatedMember(Set<TopicPartition> partitions) {
+        simulated = topicIds(partitions);
         assignAnew(true);
         return new SimulatedMember() {
             @Override
             public boolean hasPartitions() {
-                return roster.members().stream()
-                        .filter(member -> isDisplaced(member))
-                        .anyMatch(member -> member.assigned().isEmpty() && !member.isRevoking());
+                return !roster.isEmpty()
+                        && roster.members().stream()
+                                .allMatch(member ->
+                                        Collections.disjoint(member.assigned(), simulated) && !member.isRevoking());
             }
 
             @Override
             public void leave() {
-                displacedClient = null;
+                simulated = Set.of();
                 assignAnew(true);
             }
         };
     }
 
-    private boolean isDisplaced(ConsumerMember member) {
-        return member.client().id().equals(displacedClient);
+    private Set<TopicIdPartition> targetOf(ConsumerMember member) {
+        return target.of(member).stream()
+                .filter(partition -> !simulated.contains(partition))
+                .collect(Collectors.toSet());
     }
 
-    private Set<TopicIdPartition> targetOf(ConsumerMember member) {
-        return isDisplaced(member) ? Set.of() : target.of(member);
+    /** Identifies partitions by topic id, and skips those of unknown topics. */
+    private Set<TopicIdPartition> topicIds(Set<TopicPartition> partitions) {
+        return topics.get().stream()
+                .flatMap(topic -> partitions.stream()
+                        .filter(partition -> partition.topic().equals(topic.name()))
+                        .map(partition -> new TopicIdPartition(topic.id(), partition.partition())))
+                .collect(Collectors.toSet());
     }
 
     private void extendSession(ConsumerMember member) {
@@ -201,12 +208,7 @@ public final class ConsumerGroup implements Group {
         target.proceed(epoch);
         for (ClassicClient client : clients) {
             ConsumerMember member = newMember(client.id(), client.instanceId(), client.client());
-            Set<TopicIdPartition> assigned = topics.get().stream()
-                    .flatMap(topic -> client.assigned().stream()
-                            .filter(partition -> partition.topic().equals(topic.name()))
-                            .map(partition -> new TopicIdPartition(topic.id(), partition.partition())))
-                    .collect(Collectors.toSet());
-            member.adopt(client, assigned, generation);
+            member.adopt(client, topicIds(client.assigned()), generation);
             roster.add(member);
             target.keep(member);
             extendSession(member);

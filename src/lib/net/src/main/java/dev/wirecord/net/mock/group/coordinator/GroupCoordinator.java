@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Coordinates the groups of all protocols, and stores their offsets. */
@@ -114,10 +115,14 @@ public final class GroupCoordinator implements ApiHandler {
 
     /** Commits an offset for a group, unless it has one for the partition. */
     public void commitIfAbsent(String groupId, String topic, int partition, long offset) {
-        TopicPartition key = new TopicPartition(topic, partition);
-        if (groups.offsets(groupId).find(key).isEmpty()) {
-            groups.offsets(groupId).commit(key, new CommittedOffset(offset, -1, ""));
+        if (groups.offsets(groupId).find(new TopicPartition(topic, partition)).isEmpty()) {
+            commit(groupId, topic, partition, offset);
         }
+    }
+
+    /** Commits an offset for a group. */
+    public void commit(String groupId, String topic, int partition, long offset) {
+        groups.offsets(groupId).commit(new TopicPartition(topic, partition), new CommittedOffset(offset, -1, ""));
     }
 
     /** Returns a share group's delivered records of a topic, by partition; empty if the group does not exist. */
@@ -149,13 +154,13 @@ public final class GroupCoordinator implements ApiHandler {
         return fenced.size();
     }
 
-    /** Adds a simulated member that takes a client's partitions; empty unless it is a consumer group or a stable classic group. */
-    public Optional<SimulatedMember> addSimulatedMember(String groupId, String clientId) {
+    /** Adds a simulated member that takes some partitions; empty unless it is a consumer group or a stable classic group. */
+    public Optional<SimulatedMember> addSimulatedMember(String groupId, Set<TopicPartition> partitions) {
         Group group = groups.find(groupId).orElse(null);
         if (group instanceof ConsumerGroup consumer) {
-            return Optional.of(consumer.addSimulatedMember(clientId));
+            return Optional.of(consumer.addSimulatedMember(partitions));
         }
-        return group instanceof ClassicGroup classic ? classic.addSimulatedMember() : Optional.empty();
+        return group instanceof ClassicGroup classic ? classic.addSimulatedMember(partitions) : Optional.empty();
     }
 
     /** Begins to look for silent members among the current members of a group. */
