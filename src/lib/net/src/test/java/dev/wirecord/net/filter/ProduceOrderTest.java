@@ -233,10 +233,12 @@ class ProduceOrderTest {
     }
 
     @Test
-    void waitingIsNotTheFiltersTime() {
+    void waitingIsNotTheFiltersTime() throws InterruptedException {
         reconnect(FilterChain.of((request, context, next) -> new CompletableFuture<>())
                 .withTimeout(Duration.ofHours(1)));
         FilterCall waited = new FilterCall(connection, request -> new CompletableFuture<>());
+        // Much longer than the gaps between the clock readings below, which would otherwise hide the wait.
+        Thread.sleep(100);
         long beforeStart = System.nanoTime();
 
         waited.start(request("c", batch(0, 1), 0));
