@@ -59,7 +59,7 @@ public final class TopicPages implements ApiHandler {
                 : request.topics().stream().map(TopicRequest::name);
         List<DescribeTopicPartitionsResponseTopic> described = new ArrayList<>();
         DescribeTopicPartitionsResponseBuilder response = new DescribeTopicPartitionsResponseBuilder();
-        int remainingBytes = Math.max(1, Math.min(request.responsePartitionLimit(), MAX_PARTITIONS));
+        int remainingPartitions = Math.max(1, Math.min(request.responsePartitionLimit(), MAX_PARTITIONS));
         for (String name : requested
                 .filter(each -> each.compareTo(first) >= 0)
                 .distinct()
@@ -68,10 +68,10 @@ public final class TopicPages implements ApiHandler {
             int from = hasCursor && name.equals(first) ? request.cursor().partitionIndex() : 0;
             int count =
                     topics.find(name).map(topic -> topic.partitions().size()).orElse(0);
-            int end = Math.min(count, from + remainingBytes);
-            if (remainingBytes > 0) {
+            int end = Math.min(count, from + remainingPartitions);
+            if (remainingPartitions > 0) {
                 described.add(describe(name, from, end));
-                remainingBytes -= Math.max(0, end - from);
+                remainingPartitions -= Math.max(0, end - from);
             }
             if (end < count) {
                 response.nextCursor(new DescribeTopicPartitionsResponse_CursorBuilder()

@@ -146,10 +146,10 @@ final class ShareFetches implements Handlers {
                 shares.sessions().isOpen(fetch.session()) && !fetch.request().isRenewAck();
         Map<TopicIdPartition, PartitionData> found =
                 reads ? reader.read(fetch.request(), fetch.session(), isRetry) : Map.of();
-        boolean hasNewAssignment = found.values().stream()
+        boolean hasRecordsOrError = found.values().stream()
                 .anyMatch(
                         data -> data.errorCode() != 0 || !data.acquiredRecords().isEmpty());
-        if (!reads || hasNewAssignment || System.nanoTime() - fetch.deadline() >= 0) {
+        if (!reads || hasRecordsOrError || System.nanoTime() - fetch.deadline() >= 0) {
             fetch.future().complete(response(fetch.session(), listed(fetch, found)));
         } else {
             Future<?> unused = access.groups().after(PERIOD, () -> respondOrWait(fetch, true));
