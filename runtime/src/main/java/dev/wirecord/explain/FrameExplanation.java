@@ -162,9 +162,8 @@ final class FrameExplanation {
 
     /** The size prefix; what is wrong with it is returned, since the bytes that are there tell more. */
     private Failure frame() {
-        tree.section(NodeKind.FRAME, "Frame", "", "length-delimited framing", in.offset());
-        tree.section(
-                NodeKind.SIZE, "size", "int32", "number of bytes that follow, patched after encoding", in.offset());
+        tree.section(NodeKind.FRAME, "Frame", "", "marks where the message ends", in.offset());
+        tree.section(NodeKind.SIZE, "size", "int32", "size of the header and body in bytes", in.offset());
         int size = in.readInt32();
         FrameBytes.requireSize(size, limits, in.offset(), in.remaining());
         tree.value(size, LengthPrefix.NONE, size);
@@ -178,14 +177,15 @@ final class FrameExplanation {
 
     private void header(String kind, MessageSchema header, int headerVersion, Words words) {
         tree.use(words);
-        tree.section(NodeKind.HEADER, header.name(), "v" + headerVersion, "common " + kind + " header", in.offset());
+        tree.section(
+                NodeKind.HEADER, header.name(), "v" + headerVersion, "precedes every " + kind + " body", in.offset());
         new SchemaWalk(header, headerVersion, in, tree).run();
         tree.end(in.offset());
         tree.use(Words.BODY);
     }
 
     private void message(MessageSchema schema, int version) {
-        tree.section(NodeKind.BODY, schema.name(), "struct", "message body, version " + version, in.offset());
+        tree.section(NodeKind.BODY, schema.name(), "struct", "fields of version " + version, in.offset());
         new SchemaWalk(schema, version, in, tree).run();
         tree.end(in.offset());
         in.requireEnd();

@@ -14,16 +14,16 @@ final class HeaderWords implements Words {
 
     private static final Map<String, String> REQUEST = Map.of(
             API_KEY,
-            "numeric id of the API being invoked",
+            "selects the API by its key",
             "request_api_version",
-            "version of the API being invoked",
+            "selects the header and body layout",
             "correlation_id",
-            "echoed back by the broker in the response",
+            "pairs this request with its response",
             "client_id",
-            "always a non-flexible int16-prefixed string");
+            "the client.id config; never a compact string");
 
     private static final Map<String, String> RESPONSE =
-            Map.of("correlation_id", "matches the correlation_id of the request");
+            Map.of("correlation_id", "pairs this response with its request");
 
     private final CodecRegistry registry;
     private final Map<String, String> notes;

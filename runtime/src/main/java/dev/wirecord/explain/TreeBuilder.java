@@ -59,7 +59,7 @@ final class TreeBuilder implements WalkVisitor {
         Place place = new Place(current == null ? around : current.place, kind.step(), name, field);
         current = new OpenNode(current, kind, place, type, field, offset, new OpenParts(insides.atEachEnd()));
         if (kind == NodeKind.TAG_SECTION) {
-            current.note = "number of tagged fields in " + words.place();
+            current.note = "tagged field count of " + words.place();
         } else if (kind == NodeKind.TAG) {
             current.note = "tag of the tagged field";
         } else if (kind == NodeKind.SIZE) {

@@ -83,14 +83,14 @@ class BadBytesTest {
 
         assertEquals("""
                 TripRequest  message v2  [0x0000, 11B]
-                +-- TripRequest  struct  [0x0000, 11B]  message body, version 2
+                +-- TripRequest  struct  [0x0000, 11B]  fields of version 2
                     +-- Guest  nullable_string  = "hi" (compact, len+1=3)  [0x0000, 3B]  Who travels.
                     +-- Legs  nullable_[]Leg  = 2 elements (compact, len+1=3)  [0x0003, 8B]  error at byte 0x0004: \
                 array length 2 exceeds the remaining bytes, at 4 bytes or more per element (7 bytes left)
                         +-- [0]  Leg  [0x0004, 5B]
                         |   +-- Port  string  = "a" (compact, len+1=2)  [0x0004, 2B]  Where it ends.
                         |   +-- Miles  uint16  = 7  [0x0006, 2B]
-                        |   +-- tagged_fields  uvarint  = 0  [0x0008, 1B]  number of tagged fields in this struct
+                        |   +-- tagged_fields  uvarint  = 0  [0x0008, 1B]  tagged field count of this struct
                         +-- [1]  Leg  [0x0009, 2B]
                             +-- Port  string  = "b" (compact, len+1=2)  [0x0009, 2B]  Where it ends.
                             +-- Miles  uint16  [0x000b, 0B]  error at byte 0x000b: expected a uint16 (0 bytes left)

@@ -35,7 +35,7 @@ class BodyTreeTest {
 
         assertEquals("""
                 TripRequest  message v0  [0x0000, 23B]
-                +-- TripRequest  struct  [0x0000, 23B]  message body, version 0
+                +-- TripRequest  struct  [0x0000, 23B]  fields of version 0
                     +-- Guest  string  = "hi" (int16 len=2)  [0x0000, 4B]  Who travels.
                     +-- Legs  []Leg  = 1 element (int32 len=1)  [0x0004, 9B]
                     |   +-- [0]  Leg  [0x0008, 5B]
@@ -56,22 +56,22 @@ class BodyTreeTest {
 
         assertEquals("""
                 TripRequest  message v1  [0x0000, 20B]
-                +-- TripRequest  struct  [0x0000, 20B]  message body, version 1
+                +-- TripRequest  struct  [0x0000, 20B]  fields of version 1
                     +-- Guest  nullable_string  = null (compact, len+1=0)  [0x0000, 1B]  Who travels.
                     +-- Legs  nullable_[]Leg  = 1 element (compact, len+1=2)  [0x0001, 6B]
                     |   +-- [0]  Leg  [0x0002, 5B]
                     |       +-- Port  string  = "a" (compact, len+1=2)  [0x0002, 2B]  Where it ends.
                     |       +-- Miles  uint16  = 7  [0x0004, 2B]
-                    |       +-- tagged_fields  uvarint  = 0  [0x0006, 1B]  number of tagged fields in this struct
+                    |       +-- tagged_fields  uvarint  = 0  [0x0006, 1B]  tagged field count of this struct
                     +-- Cabin  nullable_Cabin  = present (int8 marker=1)  [0x0007, 3B]
                     |   +-- Deck  int8  = 5  [0x0008, 1B]
-                    |   +-- tagged_fields  uvarint  = 0  [0x0009, 1B]  number of tagged fields in this struct
+                    |   +-- tagged_fields  uvarint  = 0  [0x0009, 1B]  tagged field count of this struct
                     +-- Days  []int16  = 2 elements (compact, len+1=3)  [0x000a, 5B]
                     |   +-- [0]  int16  = 1  [0x000b, 2B]
                     |   +-- [1]  int16  = 2  [0x000d, 2B]
                     +-- Label  string  = "x" (int16 len=1)  [0x000f, 3B]
                     +-- Log  nullable_records  = null (compact, len+1=0)  [0x0012, 1B]
-                    +-- tagged_fields  uvarint  = 0  [0x0013, 1B]  number of tagged fields in this struct
+                    +-- tagged_fields  uvarint  = 0  [0x0013, 1B]  tagged field count of this struct
                 """, squeezed(tree));
     }
 
@@ -82,13 +82,13 @@ class BodyTreeTest {
 
         assertEquals("""
                 TripRequest  message v2  [0x0000, 27B]
-                +-- TripRequest  struct  [0x0000, 27B]  message body, version 2
+                +-- TripRequest  struct  [0x0000, 27B]  fields of version 2
                     +-- Guest  nullable_string  = "hi" (compact, len+1=3)  [0x0000, 3B]  Who travels.
                     +-- Legs  nullable_[]Leg  = null (compact, len+1=0)  [0x0003, 1B]
                     +-- Cabin  nullable_Cabin  = null (int8 marker=-1)  [0x0004, 1B]
                     +-- Label  string  = "x" (int16 len=1)  [0x0005, 3B]
                     +-- Log  nullable_records  = null (compact, len+1=0)  [0x0008, 1B]
-                    +-- tagged_fields  uvarint  = 4  [0x0009, 18B]  number of tagged fields in this struct
+                    +-- tagged_fields  uvarint  = 4  [0x0009, 18B]  tagged field count of this struct
                         +-- Days  tagged_field  [0x000a, 5B]
                         |   +-- tag  uvarint  = 0  [0x000a, 1B]  tag of the tagged field
                         |   +-- size  uvarint  = 3  [0x000b, 1B]  size of the tagged field in bytes
@@ -103,7 +103,7 @@ class BodyTreeTest {
                         |   +-- size  uvarint  = 3  [0x0013, 1B]  size of the tagged field in bytes
                         |   +-- Suite  nullable_Cabin  = present (uvarint marker=1)  [0x0014, 3B]
                         |       +-- Deck  int8  = 7  [0x0015, 1B]
-                        |       +-- tagged_fields  uvarint  = 0  [0x0016, 1B]  number of tagged fields in this struct
+                        |       +-- tagged_fields  uvarint  = 0  [0x0016, 1B]  tagged field count of this struct
                         +-- tag 9  tagged_field  [0x0017, 4B]  unknown tagged field
                             +-- tag  uvarint  = 9  [0x0017, 1B]  tag of the tagged field
                             +-- size  uvarint  = 2  [0x0018, 1B]  size of the tagged field in bytes

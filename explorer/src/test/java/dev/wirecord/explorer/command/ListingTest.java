@@ -194,8 +194,8 @@ class ListingTest {
         assertEquals("AddOffsetsToTxnRequest v4, request header v2, 28 bytes on the wire", lines.get(0));
         assertEquals("0000 00 00 00 18 00 19 00 04 00 00 00 00 00 00 00 01", lines.get(3));
         assertEquals(
-                "|   +-- request_api_key      int16            = 25 (AddOffsetsToTxn)   [0x0004, 2B]   numeric id of"
-                        + " the API being invoked",
+                "|   +-- request_api_key      int16            = 25 (AddOffsetsToTxn)   [0x0004, 2B]   selects the"
+                        + " API by its key",
                 lines.get(10));
         assertEquals(21, lines.size());
     }
