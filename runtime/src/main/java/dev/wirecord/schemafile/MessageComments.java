@@ -18,6 +18,7 @@ public final class MessageComments {
     // The range of the first MessageMarker; empty if there is none.
     private int markerStart;
     private int markerEnd;
+    private String marker = "";
 
     private MessageComments(String schema) {
         this.schema = schema;
@@ -27,9 +28,7 @@ public final class MessageComments {
     public static String of(String schema) {
         MessageComments comments = scan(schema);
         String text = String.join("\n", comments.lines).strip();
-        return comments.markerEnd == 0
-                ? MessageMarker.about(text)
-                : MessageMarker.about(text, schema.substring(comments.markerStart, comments.markerEnd));
+        return comments.markerEnd == 0 ? MessageMarker.about(text) : MessageMarker.about(text, comments.marker);
     }
 
     /** Removes the {@link MessageMarker} from its field. Everything after it keeps its line and column, for errors. */
@@ -57,7 +56,7 @@ public final class MessageComments {
         char c = schema.charAt(at);
         if (c == '"') {
             int end = endOfText(at);
-            if (followsAbout && markerEnd == 0 && schema.startsWith(MessageMarker.START, at + 1)) {
+            if (followsAbout && markerEnd == 0) {
                 findMarker(at + 1, Math.min(end, schema.length()));
             }
             followsAbout = schema.startsWith("\"about\"", at);
@@ -78,12 +77,30 @@ public final class MessageComments {
         return at + 1;
     }
 
+    /** Decodes Unicode escapes, because a JSON writer may use them for any character, as Gson does for the equals sign. */
     private void findMarker(int start, int endOfText) {
-        int length = schema.substring(start, endOfText).indexOf(']') + 1;
-        if (length > 0) {
-            markerStart = start;
-            markerEnd = start + length;
+        StringBuilder text = new StringBuilder();
+        int at = start;
+        char c = 0;
+        while (at < endOfText && c != ']') {
+            boolean isEscape = isUnicodeEscape(at, endOfText);
+            c = isEscape ? (char) Integer.parseInt(schema.substring(at + 2, at + 6), 16) : schema.charAt(at);
+            at += isEscape ? 6 : 1;
+            text.append(c);
         }
+        if (c == ']' && text.toString().startsWith(MessageMarker.START)) {
+            marker = text.toString();
+            markerStart = start;
+            markerEnd = at;
+        }
+    }
+
+    private boolean isUnicodeEscape(int at, int end) {
+        boolean isEscape = at + 6 <= end && schema.startsWith("\\u", at);
+        for (int i = at + 2; isEscape && i < at + 6; i++) {
+            isEscape = Character.digit(schema.charAt(i), 16) >= 0;
+        }
+        return isEscape;
     }
 
     private int endOfText(int start) {

@@ -81,6 +81,11 @@ class EditedInputTest {
                 EXPORT.replace("// [wirecord: event]", "// Reviewed.\n// [wirecord: event] (keep this)"),
                 EXPORT.replaceAll("(?m)^ *//.*\\R", ""),
                 EXPORT.replaceAll("(?m)^ *//.*\\R", "").replace("\n", ""),
+                // As Gson saves it, and with the marker's own brackets escaped.
+                EXPORT.replaceAll("(?m)^ *//.*\\R", "").replace("=", "\\u003d"),
+                EXPORT.replaceAll("(?m)^ *//.*\\R", "")
+                        .replace("[wirecord", "\\u005Bwirecord")
+                        .replace("event]", "event\\u005D"),
                 earlierRelease,
                 earlierRelease.replace("  \"validVersions\"", "  // Copied from 1.4.\n  \"validVersions\""))) {
             MessageSchema schema = SchemaText.parse(text);
