@@ -1,5 +1,7 @@
 package dev.wirecord.connect;
 
+import dev.wirecord.json.internal.NearestNames;
+import dev.wirecord.json.internal.VisibleText;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -12,12 +14,17 @@ import org.jspecify.annotations.Nullable;
 final class TopicConverters {
 
     private static final String PREFIX = "topic.";
+    private static final System.Logger LOG = System.getLogger(WirecordConverter.class.getName());
+
+    /** The worker reads these itself, and passes them on with the converter's own configs. */
+    private static final Set<String> WORKER_CONFIGS = Set.of("converter.type", "plugin.version");
 
     private final Map<String, MessageConverter> byTopic = new HashMap<>();
     private final @Nullable MessageConverter fallback;
     private final Pattern jsonTopics;
 
     TopicConverters(Map<String, ?> configs) {
+        warnAboutUnknownConfigs(configs.keySet());
         ConverterConfig defaults = new ConverterConfig("", configs);
         jsonTopics = defaults.jsonTopics();
         overrides(configs).forEach((topic, own) -> {
@@ -30,6 +37,20 @@ final class TopicConverters {
             byTopic.put(topic, new MessageConverter(new ConverterConfig(PREFIX + topic + ".", merged)));
         });
         fallback = defaults.hasSchema() || byTopic.isEmpty() ? new MessageConverter(defaults) : null;
+    }
+
+    /** Does not throw, because a config may be left over from another converter, or be defined by a later release. */
+    private static void warnAboutUnknownConfigs(Set<String> keys) {
+        Set<String> names = ConverterConfig.definition().names();
+        for (String key : keys) {
+            if (!names.contains(key) && !key.startsWith(PREFIX) && !WORKER_CONFIGS.contains(key)) {
+                String question = NearestNames.question(key, names);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Unknown config " + VisibleText.of(key) + " is ignored"
+                                + (question.isEmpty() ? "" : "; " + question));
+            }
+        }
     }
 
     private static Map<String, Map<String, Object>> overrides(Map<String, ?> configs) {

@@ -14,16 +14,41 @@ import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.connect.errors.DataException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            decimal.scal     | Unknown config decimal.scal is ignored; did you mean decimal.scale?
+            keep.unknown.tag | Unknown config keep.unknown.tag is ignored; did you mean keep.unknown.tags?
+            colour           | Unknown config colour is ignored
+            decimal.scale    |
+            plugin.version   |
+            """)
+    void onlyAnUnknownConfigGetsAWarning(String name, @Nullable String expected) {
+        List<String> warnings = new ArrayList<>();
+        Logger log = Logger.getLogger(WirecordConverter.class.getName());
+        log.setFilter(record -> !warnings.add(record.getMessage()));
+        try {
+            new WirecordConverter().configure(Map.of("schema.text", schemaText(Order.class), name, "2"), false);
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertEquals(expected == null ? List.of() : List.of(expected), warnings);
+    }
 
     @Test
     void theManualListsEveryConfig() {
