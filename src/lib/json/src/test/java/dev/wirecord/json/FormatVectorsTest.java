@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -167,7 +168,13 @@ class FormatVectorsTest {
     }
 
     @KafkaEvent(byName = true)
-    record Parcel(String orderId, int count, Long weight, List<Point> stops, Delivery delivery, TaggedFields unknown) {}
+    record Parcel(
+            String orderId,
+            int count,
+            @Nullable Long weight,
+            @Nullable List<Point> stops,
+            @Nullable Delivery delivery,
+            TaggedFields unknown) {}
 
     sealed interface Delivery {
         record Pickup(String store) implements Delivery {}
@@ -175,6 +182,21 @@ class FormatVectorsTest {
         @KafkaUnknown
         record Other(TaggedFields fields) implements Delivery {}
     }
+
+    @KafkaEvent(versions = "1-2")
+    record Reading(
+            double value,
+            @KafkaField(versions = "2+", ignorable = true) int hint,
+            @KafkaField(tag = 0, defaultValue = "-0.0") double offset,
+            @KafkaField(tag = 1) double drift,
+            @KafkaField(tag = 2, defaultValue = "a\"b\\c\n") String label,
+            @KafkaField(tag = 3) BigDecimal price,
+            @KafkaField(tag = 4, adapter = AsJson.class) Object extra,
+            @KafkaField(tag = 5) boolean flag,
+            TaggedFields unknown) {}
+
+    @KafkaEvent
+    record Gauge(@KafkaField(tag = 0, defaultValue = "NaN") double limit) {}
 
     private static final List<MessageCodec<?>> CODECS = List.of(
             FormatVectorsTest_StoredScalarsCodec.INSTANCE,
@@ -184,7 +206,9 @@ class FormatVectorsTest {
             FormatVectorsTest_PurchaseCodec.INSTANCE,
             FormatVectorsTest_PaymentCodec.INSTANCE,
             FormatVectorsTest_AccountCodec.INSTANCE,
-            FormatVectorsTest_ParcelCodec.INSTANCE);
+            FormatVectorsTest_ParcelCodec.INSTANCE,
+            FormatVectorsTest_ReadingCodec.INSTANCE,
+            FormatVectorsTest_GaugeCodec.INSTANCE);
 
     @Test
     void theSchemasAreThoseOfTheCodecs() throws IOException {
@@ -214,7 +238,13 @@ class FormatVectorsTest {
         byte[] stored = HEX.parseHex(vector.path("hex").asText());
         if (!vector.has("json")) {
             assertThrows(KafkaCodecException.class, () -> codec.decodeWithVersion(stored), line);
-            assertThrows(KafkaCodecException.class, () -> tool.toJson(stored), line);
+            if (codec.recordType() == Payment.class) {
+                // The tool shows whichever cases are stored, so that an operator can inspect such a value.
+                String shown = tool.toJson(stored);
+                assertThrows(WirecordJsonException.class, () -> tool.fromJson(shown, 1), line);
+            } else {
+                assertThrows(KafkaCodecException.class, () -> tool.toJson(stored), line);
+            }
             return;
         }
         // The last member is taken as text, because a tree would lose the scale of a decimal.
@@ -227,6 +257,46 @@ class FormatVectorsTest {
         assertEquals(json, tool.toJson(stored), line);
         assertEquals(written, HEX.formatHex(tool.fromJson(json, range)), line);
         assertEquals(written, HEX.formatHex(codec.encodeWithVersion(value, version)), line);
+    }
+
+    @Test
+    void onlyToolsKeepUnknownTagsInDecimalsAndBesideASealedEvent() {
+        String price = "0001" + "0000000000000000" + "0103";
+        assertRewrites(
+                FormatVectorsTest_ReadingCodec.INSTANCE,
+                price + "0c01000000020307cf" + "01090101",
+                price + "0901000000020307cf" + "00");
+        assertRewrites(FormatVectorsTest_PaymentCodec.INSTANCE, "00010101020100" + "01090101", "00010101020100" + "00");
+    }
+
+    private static <T> void assertRewrites(MessageCodec<T> codec, String stored, String byCodec) {
+        SchemaJson tool = SchemaJson.of(codec.schema()).withReadableValues();
+
+        assertEquals(byCodec, HEX.formatHex(codec.encodeWithVersion(codec.decodeWithVersion(HEX.parseHex(stored)), 1)));
+        assertEquals(stored, HEX.formatHex(tool.fromJson(tool.toJson(HEX.parseHex(stored)), 1)));
+    }
+
+    @Test
+    void aCodecKeepsTheBitsOfANan() {
+        MessageCodec<Gauge> codec = FormatVectorsTest_GaugeCodec.INSTANCE;
+        String stored = "0001" + "010008" + "7ff8000000000001";
+
+        assertEquals(stored, HEX.formatHex(codec.encodeWithVersion(codec.decodeWithVersion(HEX.parseHex(stored)), 1)));
+    }
+
+    @Test
+    void thePictureHasTheBytesOfItsValue() {
+        String picture = Page.read("reference/format.md")
+                .section("A value")
+                .blocks("text")
+                .get(0);
+        Parcel parcel = new Parcel("17", 2, null, null, null, TaggedFields.EMPTY);
+
+        assertEquals(
+                picture.lines()
+                        .map(line -> line.substring(0, line.indexOf('|')).replace(" ", ""))
+                        .collect(Collectors.joining()),
+                HEX.formatHex(FormatVectorsTest_ParcelCodec.INSTANCE.encodeWithVersion(parcel, 1)));
     }
 
     @Test
