@@ -19,36 +19,21 @@
   </licenses>
 
   <modules>
-    <module>src/lib/bom</module>
     <module>src/it/support</module>
     <module>annotations</module>
     <module>runtime</module>
     <module>processor</module>
     <module>src/oracle</module>
-    <module>src/it/types</module>
     <module>samples</module>
     <module>catalog</module>
-    <module>src/lib/json</module>
-    <module>src/web/views</module>
-    <module>src/web/browser</module>
-    <module>explorer</module>
-    <module>src/lib/net</module>
-    <module>src/lib/netty</module>
-    <module>src/lib/junit</module>
     <module>src/lib/serde</module>
-    <module>src/lib/flink</module>
     <module>src/lib/testing</module>
-    <module>src/lib/connect</module>
-    <module>src/lib/console</module>
-    <module>src/it/api</module>
-    <module>src/it/properties</module>
-    <module>src/it/upgrade</module>
-    <module>src/jmh</module>
-    <module>src/it</module>
-    <module>src/it/net</module>
+    <module>${other.modules}</module>
   </modules>
 
   <properties>
+    <!-- The pom that lists the remaining modules. A property, because a profile such as quick cannot remove modules. -->
+    <other.modules>src/it</other.modules>
     <maven.test.skip>false</maven.test.skip>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -597,6 +582,7 @@
       <!-- CONTRIBUTING.md lists what this leaves out. -->
       <id>quick</id>
       <properties>
+        <other.modules>src/lib/bom</other.modules>
         <excludedGroups>broker,browser,jdk,slow</excludedGroups>
         <test.seeds.percent>10</test.seeds.percent>
       </properties>
