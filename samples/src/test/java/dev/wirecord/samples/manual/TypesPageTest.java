@@ -93,6 +93,7 @@ class TypesPageTest {
     record Bill(
             Payment payment, @KafkaField(versions = "1+") Optional<Payment> refund) {}
 
+    // tag::adapter[]
     static final class Locales {
         static String toWire(Locale locale) {
             return locale.toLanguageTag();
@@ -105,6 +106,35 @@ class TypesPageTest {
 
     @KafkaEvent(adapters = Locales.class)
     record Translated(List<Locale> languages) {}
+    // end::adapter[]
+
+    @SuppressWarnings("wirecord") // This test takes the place of a wire lock.
+    // tag::classes[]
+    @KafkaEvent(byName = true)
+    static class Customer {
+        private final String id;
+        private int points;
+
+        Customer(String id) {
+            this.id = id;
+        }
+
+        String getId() {
+            return id;
+        }
+
+        int getPoints() {
+            return points;
+        }
+
+        void setPoints(int points) {
+            this.points = points;
+        }
+    }
+    // end::classes[]
+
+    @KafkaEvent(byName = true)
+    record CustomerRecord(String id, int points) {}
 
     @KafkaEvent
     record Shipped(Long id, String source, int count, Instant at) {}
@@ -200,6 +230,23 @@ class TypesPageTest {
                 items[0].key
                 java.lang.IllegalArgumentException: sku must not be empty
                 """.lines().toList(), printed.toString().lines().toList());
+    }
+
+    @Test
+    void thePageShowsTheExamples() {
+        page.assertShowsExamplesOf(TypesPageTest.class);
+    }
+
+    @Test
+    void aClassHasTheBytesOfItsRecord() {
+        byte[] bytes = TypesPageTest_CustomerRecordCodec.INSTANCE.encodeWithVersion(new CustomerRecord("ann", 3), 1);
+        Customer customer = TypesPageTest_CustomerCodec.INSTANCE.decodeWithVersion(bytes);
+
+        assertEquals("ann", customer.getId());
+        assertEquals(3, customer.getPoints());
+        assertEquals(
+                HEX.formatHex(bytes),
+                HEX.formatHex(TypesPageTest_CustomerCodec.INSTANCE.encodeWithVersion(customer, 1)));
     }
 
     @Test

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.support.Page;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +37,24 @@ class WirePageTest {
         }
     }
 
+    // tag::parcel[]
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Parcel(byte weight, @KafkaField(versions = "1+") String note) {}
+    // end::parcel[]
+
     private final VersionedCodec<Order> orders = WirePageTest_OrderCodec.INSTANCE.at(0);
+
+    @Test
+    void olderVersionAcceptsOnlyTheDefault() {
+        MessageCodec<Parcel> codec = WirePageTest_ParcelCodec.INSTANCE;
+
+        // tag::versions[]
+        assertArrayEquals(new byte[] {5, 0, 1, 'x'}, codec.at(1).encode(new Parcel((byte) 5, "x")));
+        assertArrayEquals(new byte[] {5}, codec.at(0).encode(new Parcel((byte) 5, "")));
+        assertThrows(UnsupportedVersionException.class, () -> codec.at(0).encode(new Parcel((byte) 5, "x")));
+        // end::versions[]
+        Page.read("reference/wire.md").assertShowsExamplesOf(WirePageTest.class);
+    }
 
     @Test
     void taggedNanIsWrittenAndNegativeZeroIsOmitted() {
