@@ -1,8 +1,8 @@
 // The tests ran, and the guide shows their code.
 assert new File(basedir, 'target/surefire-reports/TEST-org.example.OrderListenerTest.xml').text.contains('tests="9"')
-assert new File(basedir, 'target/surefire-reports/TEST-org.example.FaultSweepTest.xml').text.contains('tests="6"')
-// One context for all tests and runs of the application, and one for each planted bug.
-assert (new File(basedir, 'build.log').text =~ /Started \S+ in /).size() == 3
+assert new File(basedir, 'target/surefire-reports/TEST-org.example.FaultSweepTest.xml').text.contains('tests="7"')
+// One context for all tests and runs of the application, one for each planted bug, and one with few retries.
+assert (new File(basedir, 'build.log').text =~ /Started \S+ in /).size() == 4
 
 def compact = { it.readLines()*.trim().findAll().join('\n') }
 def sources = ['MockKafkaConfiguration', 'OrderListenerTest']

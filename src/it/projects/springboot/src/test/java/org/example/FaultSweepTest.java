@@ -1,6 +1,7 @@
 package org.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
@@ -103,6 +105,28 @@ class FaultSweepTest {
         }
     }
 
+    /** An outage exhausts the retries of the context's producer, which then skips the sequence number of its batch. */
+    @SpringBootTest(properties = "spring.kafka.producer.retries=1")
+    @Import(MockKafkaConfiguration.class)
+    static class OneRetry {
+
+        @Autowired
+        MockBroker kafka;
+
+        @Autowired
+        KafkaTemplate<String, String> template;
+
+        @FaultSweep(outageMillis = 30_000, quietMillis = 100)
+        void aSendSurvivesOneError(TestInfo run) {
+            Throwable failure =
+                    catchThrowable(() -> template.send("audit", "17").join());
+
+            if (!run.getDisplayName().contains("outage")) {
+                assertThat(failure).isNull();
+            }
+        }
+    }
+
     @BeforeAll
     static void sweep() {
         // Each class has its own context and mock, and a sweep mostly waits.
@@ -114,6 +138,7 @@ class FaultSweepTest {
                 .selectors(
                         selectClass(OrderSweep.class),
                         selectClass(NotIdempotent.class),
+                        selectClass(OneRetry.class),
                         selectClass(IgnoredFuture.class))
                 .execute();
         assertThat(results.containerEvents().failed().list()).isEmpty();
@@ -133,6 +158,15 @@ class FaultSweepTest {
                         "OffsetCommit #1: fenced member",
                         "Fetch (first delivery) #1: rolling deployment",
                         "Fetch #1: outage (NOT_LEADER_OR_FOLLOWER)");
+    }
+
+    @Test
+    void aSendThatFailedInOneRunDoesNotFailTheNext() {
+        assertThat(failures(OneRetry.class)).isEmpty();
+        assertThat(of(OneRetry.class, runs.succeeded()).map(FaultSweepTest::name))
+                .containsSubsequence(
+                        "Produce #1: outage (NOT_ENOUGH_REPLICAS)",
+                        "Produce #1: retriable error (NOT_ENOUGH_REPLICAS)");
     }
 
     @Test
