@@ -10,6 +10,10 @@ final class ConversionException extends RuntimeException {
 
     private ConversionException() {}
 
+    boolean namesFieldOf(MessageCodec<?> codec) {
+        return false;
+    }
+
     RuntimeException whileReading(MessageCodec<?> codec, int version, ByteReader again, int end, boolean isInDefault) {
         return this;
     }
