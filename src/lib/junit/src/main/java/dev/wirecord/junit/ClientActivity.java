@@ -44,6 +44,10 @@ final class ClientActivity {
 
     private @Nullable Class<?> faultyApi;
     private boolean isReacting;
+
+    /** Whether the test has waited for running clients since the fault's last effect. */
+    private boolean hasSettled;
+
     private boolean commitsPromptly;
     private boolean hasUncommittedRecords;
     private long firedNanos;
@@ -111,6 +115,7 @@ final class ClientActivity {
     synchronized void onFault(Class<?> api) {
         faultyApi = api;
         isReacting = true;
+        hasSettled = false;
         firedNanos = System.nanoTime();
         lastNanos = firedNanos;
     }
@@ -118,7 +123,7 @@ final class ClientActivity {
     /** Returns whether consumers may still be catching up after the fault, and the test has not waited for them. */
     synchronized boolean isCatchingUp() {
         long now = System.nanoTime();
-        return isReacting
+        return !hasSettled
                 && Math.min(now - firedNanos, now - deliveredNanos) / quietNanos < QUIET_PERIODS_IF_UNFINISHED;
     }
 
@@ -158,6 +163,7 @@ final class ClientActivity {
                 || (hasElapsed(limit, now - start) && (!isReacting || hasElapsed(maxWait(), now - firedNanos)));
         if (isOver) {
             isReacting = false;
+            hasSettled |= probe.hasConnections();
             awaitingRetry.clear();
             commitsPromptly &= !(isQuiet.get() && hasUncommittedRecords);
         }

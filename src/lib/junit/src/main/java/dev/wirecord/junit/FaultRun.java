@@ -142,8 +142,10 @@ final class FaultRun extends SweepRun
                             + " earlier run: " + failure,
                     failure);
         }
-        if (excusedDelay.isEmpty() && mayBeTimeout(failure)) {
-            excusedDelay = injection.excessDelay();
+        // Tests report an expired wait with all kinds of exceptions, so only the client's own errors rule one out.
+        if (excusedDelay.isEmpty() && Causes.of(failure).stream().noneMatch(Causes::isClientError)) {
+            excusedDelay = mock().flatMap(
+                            swept -> injection.excessDelay(swept.activity().isCatchingUp()));
         }
         if (excusedDelay.isPresent()) {
             throw new TestAbortedException(
@@ -155,12 +157,6 @@ final class FaultRun extends SweepRun
             throw new AssertionError(explain(failure), failure);
         }
         hasReportedError = true;
-    }
-
-    /** Returns whether more time might have prevented a failure. Tests report an expired wait with all kinds of exceptions. */
-    private boolean mayBeTimeout(Throwable failure) {
-        return mock().filter(swept -> swept.activity().isCatchingUp()).isPresent()
-                && Causes.of(failure).stream().noneMatch(Causes::isClientError);
     }
 
     private boolean hasStoppedStreams() {

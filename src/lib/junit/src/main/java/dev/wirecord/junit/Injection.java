@@ -24,8 +24,12 @@ interface Injection {
         return Optional.empty();
     }
 
-    /** Returns a description of the delay, if the fault has kept records from the application for longer than an outage. */
-    default Optional<String> excessDelay() {
+    /**
+     * Describes the delay, if the fault has withheld records for longer than an outage and the application has not recovered.
+     *
+     * @param isCatchingUp whether consumers may still be processing the records that they got last
+     */
+    default Optional<String> excessDelay(boolean isCatchingUp) {
         return Optional.empty();
     }
 

@@ -63,6 +63,7 @@ final class RollingDeployment implements Injection {
     private volatile boolean isStopped;
     private volatile FirstDeliveries.@Nullable Hit hit;
     private volatile boolean isReleased;
+    private volatile boolean hasDelivered;
     private volatile boolean isJoinOver;
     private volatile boolean hasRevoked;
     private volatile boolean hasHitOtherTopic;
@@ -146,7 +147,10 @@ final class RollingDeployment implements Injection {
                 && !Poller.await(() -> isReleased, Duration.ofMillis(Math.max(1, request.maxWaitMs())))) {
             return FirstRecord.keep(response, partition -> false, mock.probe());
         }
-        records.forEach(each -> delivered.add(each.partition()));
+        for (Delivery each : records) {
+            hasDelivered = true;
+            delivered.add(each.partition());
+        }
         return response;
     }
 
@@ -187,7 +191,7 @@ final class RollingDeployment implements Injection {
         if (heartbeats.get() == 0) {
             whyIneffective = Optional.of("The consumer sent no heartbeat while its records were withheld."
                     + " Lower heartbeat.interval.ms, or group.consumer.heartbeat.interval.ms on the mock.");
-        } else if (!await(mock, () -> !delivered.isEmpty(), FETCH_TIMEOUT)) {
+        } else if (!await(mock, () -> hasDelivered, FETCH_TIMEOUT)) {
             whyIneffective = Optional.of("The consumer did not fetch its records before the revocation."
                     + " Let it poll at least once per second, with a fetch.max.wait.ms below that.");
         }
@@ -284,8 +288,8 @@ final class RollingDeployment implements Injection {
     }
 
     @Override
-    public Optional<String> excessDelay() {
-        return delayNanos.get() <= outage.toNanos()
+    public Optional<String> excessDelay(boolean isCatchingUp) {
+        return delayNanos.get() <= outage.toNanos() || (hasDelivered && !isCatchingUp)
                 ? Optional.empty()
                 : Optional.of(
                         "Records waited longer than outageMillis for the consumer's heartbeats. Let the test wait longer,"

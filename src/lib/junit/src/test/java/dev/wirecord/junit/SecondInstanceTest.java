@@ -133,6 +133,16 @@ class SecondInstanceTest {
 
         @Swept
         @OnlyFaults(FAULT)
+        void stopsBeforeTheHeartbeatAndReadsTheMock() throws InterruptedException {
+            start(Map.of("heartbeat.interval.ms", 30_000), Bug.NONE, false);
+            await(() -> !service.assignments.isEmpty());
+            Poller.await(() -> service.processed.size() == ORDERS.size(), isClean ? TIMEOUT : Duration.ofSeconds(8));
+            service.stop();
+            assertEquals(6, kafka.group("shop").committed("orders", 0).orElse(0));
+        }
+
+        @Swept
+        @OnlyFaults(FAULT)
         void leavesNothingToTheOtherMember(OtherMember other) {
             start(Map.of("heartbeat.interval.ms", 500), Bug.COMMITS_POSITION_ON_REVOCATION, true);
             await(() -> service.assignments.size() > (isClean ? 0 : 1));
@@ -179,7 +189,7 @@ class SecondInstanceTest {
 
     @BeforeAll
     static void sweepAllServices() {
-        sweep = Sweep.of(Sweep.parallel(10), selectClass(Services.class));
+        sweep = Sweep.of(Sweep.parallel(11), selectClass(Services.class));
     }
 
     @ParameterizedTest
@@ -207,13 +217,14 @@ class SecondInstanceTest {
         assertTrue(summary(service).contains("\n  1 passed\n"), summary(service));
     }
 
-    @Test
-    void aTestThatGivesUpWhileItsRecordsAreWithheldIsAborted() {
-        Run run = sweep.method("givesUpBeforeTheHeartbeat").run(FAULT);
+    @ParameterizedTest
+    @ValueSource(strings = {"givesUpBeforeTheHeartbeat", "stopsBeforeTheHeartbeatAndReadsTheMock"})
+    void aTestThatGivesUpWhileItsRecordsAreWithheldIsAborted(String test) {
+        Run run = sweep.method(test).run(FAULT);
 
         assertEquals(Status.ABORTED, run.status(), run::toString);
         assertTrue(run.message().contains("lower heartbeat.interval.ms"), run::toString);
-        String summary = summary("givesUpBeforeTheHeartbeat");
+        String summary = summary(test);
         assertTrue(summary.contains("covering 0 of"), summary);
         assertTrue(summary.contains("1 aborted: " + FAULT + "\n    Records waited longer than outageMillis"), summary);
     }
