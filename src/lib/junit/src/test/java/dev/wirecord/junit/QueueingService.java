@@ -90,7 +90,8 @@ final class QueueingService implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
         int count = consumer.assignment().size();
-        if (assignments.isEmpty() || assignments.get(assignments.size() - 1) != count) {
+        // With the consumer protocol, the first assignment is empty if it arrives before the topic's metadata.
+        if (count != (assignments.isEmpty() ? 0 : assignments.get(assignments.size() - 1))) {
             assignments.add(count);
         }
         if (bug == Bug.RESUMES_FROM_STALE_OFFSET) {
