@@ -353,19 +353,23 @@ public abstract class MessageCodec<T> {
     final void put(ByteWriter out, int start, T message, int version) {
         int capacity = out.capacity();
         int at = out.begin(estimate.room());
+        int available = out.capacity() - at;
         if (!isWritten(out, at, message, version)) {
-            writeOnceMore(out, start, at, message, version);
+            writeOnceMore(out, start, at, available, message, version);
         } else if (out.capacity() != capacity) {
             estimate.enlargedFor(out.begin(0) - at);
         }
     }
 
-    private void writeOnceMore(ByteWriter out, int start, int at, T message, int version) {
+    private void writeOnceMore(ByteWriter out, int start, int at, int firstAvailable, T message, int version) {
         estimate.beginRestart();
         try {
+            int available = firstAvailable;
             do {
                 out.truncate(start);
-            } while (!isWritten(out, out.begin(estimate.room()), message, version));
+                out.begin(estimate.roomAfter(available));
+                available = out.capacity() - at;
+            } while (!isWritten(out, at, message, version));
         } finally {
             estimate.endRestart(out.begin(0) - at);
         }

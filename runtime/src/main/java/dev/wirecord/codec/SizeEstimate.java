@@ -12,6 +12,7 @@ final class SizeEstimate {
 
     private static final int MAX_ROOM = 1 << 14;
     private static final int MAX_UNUSED_BYTES = 2 * MAX_ROOM;
+    private static final int MAX_LARGE_ROOM = 1 << 24;
 
     // An adapter may encode nested messages with the same codec. If the estimate fell while their parent is written
     // again, they would restart too, and the time would double with each level.
@@ -20,9 +21,24 @@ final class SizeEstimate {
     private int room;
     private int largest;
     private int unusedBytes;
+    private int largeRoom;
 
     int room() {
         return room;
+    }
+
+    /**
+     * Returns the room for another attempt at a message that did not fit into {@code available} bytes. A message that is
+     * known to be large gets the room of the previous large one, so that it is not encoded again for each growth of the
+     * buffer. That room is granted once, so it costs at most as much as the previous message did.
+     */
+    int roomAfter(int available) {
+        if (available < MAX_ROOM || largeRoom == 0) {
+            return room;
+        }
+        int granted = largeRoom;
+        largeRoom = 0;
+        return granted;
     }
 
     void beginRestart() {
@@ -36,6 +52,9 @@ final class SizeEstimate {
         largest = Math.max(largest, needed);
         room = restartsInProgress.decrementAndGet() == 0 ? needed : largest;
         unusedBytes = 0;
+        if (size > MAX_ROOM) {
+            largeRoom = (int) Math.min(MAX_LARGE_ROOM, size + size / 8L);
+        }
     }
 
     /** Records the size of a message for which a writer was enlarged to the estimate. */

@@ -128,6 +128,21 @@ class MixedSizesTest {
     }
 
     @ParameterizedTest
+    @MethodSource("allCalls")
+    void aLargeMessageAmongSmallOnesAllocatesItsBufferOnce(Consumer<List<Long>> call) {
+        int bytes = 3 << 20;
+        List<Long> large = samples(bytes);
+        call.accept(large);
+        for (int round = 0; round < 3; round++) {
+            // The pool releases a large buffer after 1000 small messages.
+            Collections.nCopies(1500, samples(40)).forEach(call);
+            long allocated = allocated(() -> call.accept(large));
+            // Earlier tests may have left a large buffer in the pool, so the first call did not restart.
+            assertTrue(round == 0 || allocated < 2.25 * bytes, allocated + " bytes were allocated for " + bytes);
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {1000, 5000, 15_000})
     void newWritersStartWithTheRoomThatSimilarMessagesNeeded(int bytes) {
         SamplesRequest request = new SamplesRequest(samples(bytes));

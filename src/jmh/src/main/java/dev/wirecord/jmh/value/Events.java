@@ -94,7 +94,15 @@ public final class Events {
     }
 
     InvoiceIssued invoiceIssued() {
-        List<InvoiceIssued.Charge> charges = list(1, 7, this::charge);
+        return invoiceOf(list(1, 7, this::charge));
+    }
+
+    /** Returns an invoice with exactly that many charges. */
+    public InvoiceIssued invoiceWith(int charges) {
+        return invoiceOf(list(charges, charges, this::charge));
+    }
+
+    private InvoiceIssued invoiceOf(List<InvoiceIssued.Charge> charges) {
         return new InvoiceIssued(
                 eventId(),
                 inPercent(80, eventId()),
