@@ -310,8 +310,13 @@ public abstract class MessageCodec<T> {
      * @throws MalformedMessageException when the bytes are not a body of this message
      */
     public final T read(ByteReader in, int version) {
+        return decodeInput(in.input(), version);
+    }
+
+    /** Reads a body as {@link #read} does, for callers that avoid allocating a {@link ByteReader}. */
+    public final T decodeInput(Input in, int version) {
         requireVersion(version);
-        return readBody(in.input(), version);
+        return readBody(in, version);
     }
 
     /** Reads a body whose version has been checked. */

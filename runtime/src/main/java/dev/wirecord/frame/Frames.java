@@ -231,7 +231,7 @@ public final class Frames {
      * @throws UnsupportedVersionException when the request does not have the header's version
      */
     public RequestFrame<?> decodeRequest(ByteBuffer bytes) {
-        ByteReader in = open(firstFrame(bytes));
+        Input in = open(firstFrame(bytes), views);
         MessageCodec<?> codec = requestCodec(in);
         RequestHeader header = readRequestHeader(in, codec.flexible());
         Object body = readBody(in, codec, header.requestApiVersion());
@@ -239,7 +239,7 @@ public final class Frames {
         return new RequestFrame<>(header, body);
     }
 
-    private MessageCodec<?> requestCodec(ByteReader in) {
+    private MessageCodec<?> requestCodec(Input in) {
         int apiKey = peekKeyAndVersion(in) >> Short.SIZE;
         try {
             return registry.request(apiKey);
@@ -260,34 +260,34 @@ public final class Frames {
      */
     public RequestHeader decodeRequestHeader(ByteBuffer bytes) {
         ByteBuffer frame = firstFrame(bytes);
-        ByteReader in = ByteReader.viewOf(frame, profile, limits).skip(inputPrefix);
+        Input in = open(frame, /* inPlace= */ true);
         RequestHeader header = readRequestHeader(in);
         if (views || frame.hasArray() || header.taggedFields().isEmpty()) {
             return header;
         }
         // Tagged fields must not be views without the opt-in, so read them again from a copy of the header.
-        return readRequestHeader(open(frame.slice(frame.position(), in.offset())));
+        return readRequestHeader(open(frame.slice(frame.position(), in.offset()), /* inPlace= */ false));
     }
 
-    private RequestHeader readRequestHeader(ByteReader in) {
+    private RequestHeader readRequestHeader(Input in) {
         int apiKey = peekKeyAndVersion(in) >> Short.SIZE;
         return readRequestHeader(in, registry.entry(MessageType.REQUEST, apiKey).flexible());
     }
 
-    private static RequestHeader readRequestHeader(ByteReader in, Versions flexible) {
+    private static RequestHeader readRequestHeader(Input in, Versions flexible) {
         int both = peekKeyAndVersion(in);
-        return RequestHeader.CODEC.read(in, HeaderVersions.request(both >> Short.SIZE, (short) both, flexible));
+        return RequestHeader.CODEC.decodeInput(in, HeaderVersions.request(both >> Short.SIZE, (short) both, flexible));
     }
 
     /** Returns the API key in the high half and the version in the low one, without moving the reader. */
-    private static int peekKeyAndVersion(ByteReader in) {
+    private static int peekKeyAndVersion(Input in) {
         if (in.remaining() < Integer.BYTES) {
             // Throws, at the offset of the one that is missing.
-            in.readInt16();
-            in.readInt16();
+            ByteReader checked = in.copy();
+            checked.readInt16();
+            checked.readInt16();
         }
-        Input input = in.input();
-        return input.getInt32(input.take(0));
+        return in.getInt32(in.take(0));
     }
 
     /**
@@ -301,10 +301,10 @@ public final class Frames {
      * @throws UnsupportedVersionException when the response does not have that version
      */
     public ResponseFrame<?> decodeResponse(ByteBuffer bytes, int apiKey, int apiVersion) {
-        ByteReader in = open(firstFrame(bytes));
+        Input in = open(firstFrame(bytes), views);
         MessageCodec<?> codec = registry.response(apiKey);
         ResponseHeader header =
-                ResponseHeader.CODEC.read(in, HeaderVersions.response(apiKey, apiVersion, codec.flexible()));
+                ResponseHeaderCodec.decode(in, HeaderVersions.response(apiKey, apiVersion, codec.flexible()));
         ResponseFrame<?> frame = readResponseBody(in, codec, header, apiVersion);
         moveBehindFrame(bytes, in);
         return frame;
@@ -341,19 +341,19 @@ public final class Frames {
     }
 
     /** Moves to the end of the frame that {@code in} was opened for, however far it has read. */
-    private static void moveBehindFrame(ByteBuffer bytes, ByteReader in) {
+    private static void moveBehindFrame(ByteBuffer bytes, Input in) {
         bytes.position(bytes.position() + in.offset() + in.remaining());
     }
 
     private static ResponseFrame<?> readResponseBody(
-            ByteReader in, MessageCodec<?> codec, ResponseHeader header, int version) {
+            Input in, MessageCodec<?> codec, ResponseHeader header, int version) {
         int start = in.offset();
         try {
             return new ResponseFrame<>(header, version, readBody(in, codec, version));
         } catch (MalformedMessageException e) {
             if (HeaderVersions.mayBeAnsweredInVersion0(codec.apiKey(), version)
                     && codec.versions().contains(0)) {
-                return readApiVersionsFallback(in.copyAt(start), codec, header, e);
+                return readApiVersionsFallback(in.copy().copyAt(start).input(), codec, header, e);
             }
             throw e;
         }
@@ -361,7 +361,7 @@ public final class Frames {
 
     /** A server that does not know the version of an ApiVersions request answers in version 0 (KIP-511). */
     private static ResponseFrame<?> readApiVersionsFallback(
-            ByteReader in, MessageCodec<?> codec, ResponseHeader header, MalformedMessageException first) {
+            Input in, MessageCodec<?> codec, ResponseHeader header, MalformedMessageException first) {
         try {
             return new ResponseFrame<>(header, 0, readBody(in, codec, 0));
         } catch (MalformedMessageException e) {
@@ -369,8 +369,8 @@ public final class Frames {
         }
     }
 
-    private static <T> T readBody(ByteReader in, MessageCodec<T> codec, int version) {
-        T body = codec.read(in, version);
+    private static <T> T readBody(Input in, MessageCodec<T> codec, int version) {
+        T body = codec.decodeInput(in, version);
         try {
             in.requireEnd();
         } catch (MalformedMessageException e) {
@@ -390,9 +390,10 @@ public final class Frames {
     }
 
     /** Returns a reader that begins after the size prefix and ends with the frame. */
-    private ByteReader open(ByteBuffer frame) {
-        ByteReader in = views ? ByteReader.viewOf(frame, profile, limits) : ByteReader.of(frame, profile, limits);
-        return in.skip(inputPrefix);
+    private Input open(ByteBuffer frame, boolean inPlace) {
+        Input in = inPlace ? ByteReader.viewOf(frame, profile, limits).input() : Input.of(frame, profile, limits);
+        in.take(inputPrefix);
+        return in;
     }
 
     /** Returns the buffer itself if it holds exactly one frame, and otherwise a slice with its first frame. */

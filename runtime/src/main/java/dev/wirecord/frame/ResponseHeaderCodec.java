@@ -26,6 +26,15 @@ final class ResponseHeaderCodec extends MessageCodec<ResponseHeader> {
                 Versions.from(1));
     }
 
+    /** Reads a header. The usual one, complete and without tagged fields, needs no virtual call. */
+    static ResponseHeader decode(Input in, int version) {
+        int size = version == 0 ? Integer.BYTES : Integer.BYTES + 1;
+        if (in.remaining() >= size && (version == 0 || in.getInt8(in.take(0) + Integer.BYTES) == 0)) {
+            return new ResponseHeader(in.getInt32(in.take(size)));
+        }
+        return ResponseHeader.CODEC.decodeInput(in, version);
+    }
+
     @Override
     protected MessageSchema createSchema() {
         StructSchema body = StructSchema.of(
