@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
@@ -26,16 +27,24 @@ record SourceMember(
 
     /** Returns the members of a {@code Struct} or a {@code Map}. */
     static List<SourceMember> allOf(@Nullable Schema schema, Object object) {
-        List<SourceMember> members = new ArrayList<>();
         if (object instanceof Struct struct) {
-            struct.schema()
-                    .fields()
-                    .forEach(field -> members.add(
-                            new SourceMember(field.name(), field.schema(), struct.getWithoutDefault(field.name()))));
-        } else {
-            ((Map<?, ?>) object)
-                    .forEach((key, value) ->
-                            members.add(new SourceMember(String.valueOf(key), valueSchema(schema), value)));
+            return allOf(struct);
+        }
+        List<SourceMember> members = new ArrayList<>();
+        ((Map<?, ?>) object)
+                .forEach(
+                        (key, value) -> members.add(new SourceMember(String.valueOf(key), valueSchema(schema), value)));
+        return members;
+    }
+
+    private static List<SourceMember> allOf(Struct struct) {
+        List<Field> fields = struct.schema().fields();
+        List<SourceMember> members = new ArrayList<>(fields.size());
+        for (Field field : fields) {
+            // Only a field with a default needs the slower lookup by name.
+            Object value =
+                    field.schema().defaultValue() == null ? struct.get(field) : struct.getWithoutDefault(field.name());
+            members.add(new SourceMember(field.name(), field.schema(), value));
         }
         return members;
     }

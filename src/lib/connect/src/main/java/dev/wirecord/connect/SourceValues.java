@@ -56,6 +56,10 @@ final class SourceValues {
     }
 
     private JsonNode value(Field field, @Nullable Schema schema, @Nullable Object value) {
+        // Most values are one of these, and a failing test for an interface such as Collection is slow.
+        if (value instanceof String || value instanceof Number || value instanceof Boolean) {
+            return scalar(field, schema, value);
+        }
         if (value instanceof Collection<?> elements) {
             return array(field, SourceMember.valueSchema(schema), elements);
         }
@@ -81,6 +85,11 @@ final class SourceValues {
                 return literal;
             }
         }
+        return scalar(field, schema, value);
+    }
+
+    private JsonNode scalar(Field field, @Nullable Schema schema, Object value) {
+        StructOutline struct = field.struct();
         return scalars.toJson(struct != null && field.kind() == Kind.OPTIONAL ? struct.field(0) : field, schema, value);
     }
 
