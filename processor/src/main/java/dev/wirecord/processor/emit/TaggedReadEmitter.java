@@ -8,9 +8,13 @@ import dev.wirecord.processor.model.VersionSpan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Emits the code that reads a struct's tag section (KIP-482). */
 final class TaggedReadEmitter {
+
+    private static final Comparator<FieldModel> BY_TAG =
+            Comparator.comparing(field -> field.schema().tag());
 
     private final ReadEmitter reads;
     private final ValueReads values;
@@ -30,7 +34,7 @@ final class TaggedReadEmitter {
     static List<FieldModel> taggedFields(StructModel struct) {
         return struct.fields().stream()
                 .filter(field -> field.schema().hasTag())
-                .sorted(Comparator.comparing(field -> field.schema().tag()))
+                .sorted(BY_TAG)
                 .toList();
     }
 
@@ -49,20 +53,10 @@ final class TaggedReadEmitter {
         body.begin("for (int left = in.readTaggedFieldCount(), tag = -1; left > 0; left--)");
         body.statement("tag = in.readTag(tag)");
         body.statement("int end = in.readTaggedFieldEndIndex()");
-        body.begin("switch (tag)");
-        emitCases(known, body);
-        for (FieldModel field : retired) {
-            body.add(CodeBlock.of(
-                    "case $L -> in.skipToIndex(end); // retired\n",
-                    field.schema().tag()));
-        }
+        emitDispatch(Stream.concat(known.stream(), retired.stream()).toList(), body);
         if (struct.keepsTaggedFields()) {
-            body.statement("default -> $1N = $1N.add(in, tag, end)", unknownLocal());
             arguments.put(struct.taggedFields(), CodeBlock.of("$N.toTaggedFields()", unknownLocal()));
-        } else {
-            body.statement("default -> in.skipToIndex(end)");
         }
-        body.end();
         body.statement("in.requireTaggedFieldEndIndex(tag, end)");
         body.end();
     }
@@ -123,22 +117,50 @@ final class TaggedReadEmitter {
                 .orElse("false");
     }
 
-    private void emitCases(List<FieldModel> known, MethodBody body) {
+    private void emitDispatch(List<FieldModel> fields, MethodBody body) {
         if (!body.isSplit()) {
-            known.forEach(field -> emitCase(field, body));
+            emitSwitch(fields, body);
             return;
         }
-        for (List<FieldModel> group : SplitMethod.partition(known)) {
-            Runnable cases = () -> {
-                body.begin("switch (tag)");
-                group.forEach(field -> emitCase(field, body));
-                body.end();
-            };
-            CodeBlock tags = group.stream()
-                    .map(field -> CodeBlock.of("$L", field.schema().tag()))
-                    .collect(CodeBlock.joining(",$W"));
-            body.statement("case $L -> $L", tags, body.part(TypeName.VOID, cases, "tag"));
+        // A range chooses the part, because a second switch over sparse tags would double the search.
+        List<List<FieldModel>> groups =
+                SplitMethod.partition(fields.stream().sorted(BY_TAG).toList());
+        for (int i = 0; i < groups.size(); i++) {
+            List<FieldModel> group = groups.get(i);
+            int highest = group.get(group.size() - 1).schema().tag();
+            if (i < groups.size() - 1) {
+                if (i == 0) {
+                    body.begin("if (tag <= $L)", highest);
+                } else {
+                    body.next("else if (tag <= $L)", highest);
+                }
+            } else if (i > 0) {
+                body.next("else");
+            }
+            body.statement("$L", body.part(TypeName.VOID, () -> emitSwitch(group, body), "tag", "end"));
         }
+        if (groups.size() > 1) {
+            body.end();
+        }
+    }
+
+    private void emitSwitch(List<FieldModel> fields, MethodBody body) {
+        body.begin("switch (tag)");
+        for (FieldModel field : fields) {
+            if (field.isRetired()) {
+                body.add(CodeBlock.of(
+                        "case $L -> in.skipToIndex(end); // retired\n",
+                        field.schema().tag()));
+            } else {
+                emitCase(field, body);
+            }
+        }
+        if (struct.keepsTaggedFields()) {
+            body.statement("default -> $1N = $1N.add(in, tag, end)", unknownLocal());
+        } else {
+            body.statement("default -> in.skipToIndex(end)");
+        }
+        body.end();
     }
 
     private void emitCase(FieldModel field, MethodBody body) {
