@@ -135,9 +135,19 @@ final class ClassMembers {
     private Stream<String> names(VariableElement field, Function<VariableElement, List<String>> names) {
         return names.apply(field).stream()
                 .filter(name -> hierarchy.fields().stream()
-                        .filter(other -> other.getSimpleName().length()
-                                < field.getSimpleName().length())
+                        .filter(other -> hasPriority(other, field))
                         .noneMatch(other -> names.apply(other).contains(name)));
+    }
+
+    /** Returns whether an accessor whose name fits both fields belongs to the first. */
+    private boolean hasPriority(VariableElement first, VariableElement second) {
+        String firstName = first.getSimpleName().toString();
+        String secondName = second.getSimpleName().toString();
+        if (firstName.length() != secondName.length() || firstName.equals(secondName)) {
+            return firstName.length() < secondName.length();
+        }
+        // The names differ in case, as url and Url do. A field that is accessible without the accessor yields.
+        return isAccessible(first) == isAccessible(second) ? firstName.compareTo(secondName) > 0 : isAccessible(second);
     }
 
     boolean isReadable(VariableElement field) {

@@ -13,6 +13,7 @@ import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaUnknown;
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.type.TaggedFields;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
@@ -62,6 +63,35 @@ class ClassShapesTest {
 
     @KafkaEvent(byName = true)
     record NamedFinals(Finals value) {}
+
+    @KafkaEvent
+    static class Cased {
+        @KafkaField(name = "Other")
+        byte Size;
+
+        private byte size;
+
+        byte getSize() {
+            return size;
+        }
+
+        void setSize(byte size) {
+            this.size = size;
+        }
+    }
+
+    @Test
+    void fieldsThatDifferInCaseDoNotShareAccessors() {
+        Cased value = new Cased();
+        value.Size = 1;
+        value.setSize((byte) 2);
+
+        MessageCodec<Cased> codec = codec(Cased.class);
+        Cased copy = codec.decodeWithVersion(codec.encodeWithVersion(value, 0));
+
+        assertEquals(1, copy.Size);
+        assertEquals(2, copy.getSize());
+    }
 
     private static final String MONDAY = "07 4d4f4e444159";
 
