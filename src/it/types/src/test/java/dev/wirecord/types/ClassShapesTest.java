@@ -87,7 +87,7 @@ class ClassShapesTest {
         value.setSize((byte) 2);
 
         MessageCodec<Cased> codec = codec(Cased.class);
-        Cased copy = codec.decodeWithVersion(codec.encodeWithVersion(value, 0));
+        Cased copy = codec.decodeWithVersion(codec.encodeWithVersion(value, 1));
 
         assertEquals(1, copy.Size);
         assertEquals(2, copy.getSize());
