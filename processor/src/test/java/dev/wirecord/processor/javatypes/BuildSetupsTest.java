@@ -155,6 +155,7 @@ class BuildSetupsTest {
                     requires transitive dev.wirecord.runtime;
                     requires static transitive dev.wirecord.annotation;
                     requires static transitive org.jspecify;
+                    requires transitive java.sql;
                     exports org.example;
                     exports org.library;
                     provides dev.wirecord.codec.CodecProvider with org.example.Codecs;
