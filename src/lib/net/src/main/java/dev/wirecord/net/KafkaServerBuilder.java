@@ -60,7 +60,7 @@ public final class KafkaServerBuilder {
     static KafkaServerBuilder service() {
         KafkaServerBuilder builder = new KafkaServerBuilder();
         // While it is decoded and its response is encoded, a request takes several times its size.
-        builder.service = new ServiceConfig(true, Runtime.getRuntime().maxMemory() / 16);
+        builder.service = new ServiceConfig(true, Runtime.getRuntime().maxMemory() / 16, /* isHardLimit= */ false);
         return builder.concurrentHandlers(true)
                 .maxInFlightRequests(256)
                 .filterTimeout(Duration.ofSeconds(10))
@@ -167,9 +167,11 @@ public final class KafkaServerBuilder {
      * is not read until it fits, and one above the whole limit is handled alone. Each connection has another 32 KiB of its own,
      * so that small calls do not wait for large ones of other clients.
      *
-     * <p>One connection may use the whole limit, but counts against the others with at most half of it, and they go first. So its
-     * stuck call does not stop them, and the requests can reach 1.5 times the limit. Responses that wait behind another one pause
-     * only the connections that hold such responses.
+     * <p>One connection may use the whole limit, but beyond half of it, the waiting requests of the others go first. Responses that
+     * wait behind another one pause only the connections that hold such responses.
+     *
+     * <p>Requests never exceed a limit that is set here. The default of a {@linkplain KafkaServer#service service} leaves room
+     * in the heap, so it lets the others use another half beside a connection whose call is stuck.
      *
      * <p>{@linkplain #concurrentHandlers Concurrent handlers} that have started can exceed the limit with their responses. If
      * those nearly fill the heap, further ones are replaced by UNKNOWN_SERVER_ERROR, which is not retriable, because the handler

@@ -1,9 +1,11 @@
 package dev.wirecord.netty;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaMessage;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,24 +102,51 @@ class ServiceIsolationTest extends SocketFixture {
         return KafkaConnection.to(address).requestTimeout(Duration.ofMinutes(4)).open();
     }
 
+    /** The default limit is 4 MiB, which five of the uploads fill. */
     @Test
-    void uploadsBehindAStuckCallDoNotDelayAnotherConnection() throws Exception {
+    void uploadsBehindAStuckCallDoNotDelayAnotherConnection(@TempDir Path directory) throws Exception {
+        Process process = startWithSmallHeap("G1", directory.resolve("log"));
+        try {
+            String address = process.inputReader(StandardCharsets.UTF_8).readLine();
+            try (KafkaConnection importer = open(address);
+                    KafkaConnection other = open(address)) {
+                List<Future<ReportResponse>> uploads = new ArrayList<>();
+                for (int i = 0; i < 10; i++) {
+                    uploads.add(send(importer, Step.QUEUE, 800_000, 0));
+                }
+                await(
+                        "the whole budget in use",
+                        () -> send(other, Step.RESPOND, 0, 0).join().started() >= 5);
+
+                assertEquals(5, get(send(other, Step.RESPOND, 800_000, 0)).started());
+
+                get(send(other, Step.RUN, 0, 0));
+                for (Future<ReportResponse> upload : uploads) {
+                    assertEquals(KafkaError.NONE, get(upload).error());
+                }
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    void requestsDoNotExceedALimitThatTheUserHasSet() throws Exception {
         Reports reports = new Reports();
         try (KafkaServer server =
                         reports.builder().maxTotalInFlightBytes(1_000_000).start();
                 KafkaConnection importer = open(server.address());
                 KafkaConnection other = open(server.address())) {
-            List<Future<ReportResponse>> uploads = new ArrayList<>();
-            for (int i = 0; i < 10; i++) {
-                uploads.add(send(importer, Step.QUEUE, 200_000, 0));
+            for (int i = 0; i < 5; i++) {
+                var unused = send(importer, Step.QUEUE, 200_000, 0);
             }
-            await("the whole budget in use", () -> reports.started.get() >= 5);
+            await("the whole budget in use", () -> reports.started.get() == 5);
 
-            assertEquals(5, get(send(other, Step.RESPOND, 200_000, 0)).started());
-            get(send(other, Step.RUN, 0, 0));
-            for (Future<ReportResponse> upload : uploads) {
-                assertEquals(KafkaError.NONE, get(upload).error());
-            }
+            Future<ReportResponse> upload = send(other, Step.RESPOND, 200_000, 0);
+            assertThrows(TimeoutException.class, () -> upload.get(300, MILLISECONDS));
+
+            reports.run.complete(true);
+            assertEquals(KafkaError.NONE, get(upload).error());
         }
     }
 
@@ -127,17 +157,7 @@ class ServiceIsolationTest extends SocketFixture {
     void responsesAreReplacedOnlyIfTheyDoNotFitTheHeap(
             String collector, int count, boolean fits, @TempDir Path directory) throws Exception {
         Path log = directory.resolve("log");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx64m",
-                        "-XX:+Use" + collector + "GC",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Reports.class.getName())
-                .redirectError(log.toFile())
-                .start();
+        Process process = startWithSmallHeap(collector, log);
         try {
             String address = process.inputReader(StandardCharsets.UTF_8).readLine();
             List<KafkaError> errors = requestReports(address, count);
@@ -149,6 +169,20 @@ class ServiceIsolationTest extends SocketFixture {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    private static Process startWithSmallHeap(String collector, Path log) throws IOException {
+        return new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx64m",
+                        "-XX:+Use" + collector + "GC",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Reports.class.getName())
+                .redirectError(log.toFile())
+                .start();
     }
 
     private static List<KafkaError> requestReports(String address, int count) throws Exception {

@@ -52,7 +52,8 @@ public final class Dispatcher {
         this.filters = config.chain(registry);
         this.metrics = new MetricsReporter(config.metrics());
         this.isService = service.isService();
-        this.memory = new MemoryBudget(service.maxTotalInFlightBytes(), MemoryBudget.STALL_TIMEOUT);
+        this.memory =
+                new MemoryBudget(service.maxTotalInFlightBytes(), service.isHardLimit(), MemoryBudget.STALL_TIMEOUT);
     }
 
     boolean isService() {

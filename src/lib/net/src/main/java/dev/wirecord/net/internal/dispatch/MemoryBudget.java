@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * that stalls while others wait for its memory is disconnected.
  *
  * <p>Memory cannot be taken back from a connection whose call is stuck. So the others are <em>charged</em> for at most its share,
- * half of the budget, and for none of its responses but the one being written. A connection that exceeds its share or holds
- * responses must fit beside all that is <em>used</em>, and lets the others go first.
+ * half of the budget, and for none of its responses but the one being written. Under a hard limit, its requests count in full. A
+ * connection that exceeds its share or holds responses must fit beside all that is <em>used</em>, and lets the others go first.
  */
 final class MemoryBudget {
 
@@ -33,6 +33,7 @@ final class MemoryBudget {
 
     private final long maxBytes;
     private final long shareBytes;
+    private final boolean isHardLimit;
     private final Duration stallTimeout;
     private final HeapGuard heap = new HeapGuard();
 
@@ -46,8 +47,9 @@ final class MemoryBudget {
     /** Changes rarely, and saves most responses the lock. */
     private volatile boolean needsHeapGuard;
 
-    MemoryBudget(long maxBytes, Duration stallTimeout) {
+    MemoryBudget(long maxBytes, boolean isHardLimit, Duration stallTimeout) {
         this.maxBytes = maxBytes;
+        this.isHardLimit = isHardLimit;
         this.shareBytes = maxBytes / 2;
         this.stallTimeout = stallTimeout;
     }
@@ -235,8 +237,9 @@ final class MemoryBudget {
 
         private long charge() {
             long requests = reservedBytes + requestBytes - ALLOWANCE_BYTES;
+            long share = Math.max(0, Math.min(requests + sendingBytes, shareBytes));
             // A request above the whole budget runs alone.
-            return requests > maxBytes ? requests : Math.max(0, Math.min(requests + sendingBytes, shareBytes));
+            return isHardLimit || requests > maxBytes ? Math.max(requests, share) : share;
         }
     }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryBudgetTest {
 
-    private final MemoryBudget budget = new MemoryBudget(1000, Duration.ofMillis(20));
+    private MemoryBudget budget = new MemoryBudget(1000, /* isHardLimit= */ true, Duration.ofMillis(20));
     private final List<String> aborted = new CopyOnWriteArrayList<>();
 
     private MemoryBudget.Account open() {
@@ -61,6 +61,7 @@ class MemoryBudgetTest {
 
     @Test
     void aConnectionMayUseTheWholeBudgetButLeavesHalfToTheOthers() throws Exception {
+        budget = new MemoryBudget(1000, /* isHardLimit= */ false, Duration.ofMillis(20));
         MemoryBudget.Account greedy = holding(900);
         assertTrue(reserve(greedy, 100).get(30, SECONDS));
         greedy.setQueued(ALLOWANCE_BYTES + 1000, 0, 0);
@@ -77,6 +78,18 @@ class MemoryBudgetTest {
         assertFalse(more.isDone());
         greedy.setQueued(ALLOWANCE_BYTES + 800, 0, 0);
         assertTrue(more.get(30, SECONDS));
+    }
+
+    @Test
+    void aHardLimitIsNotExceededButTheOthersGoFirst() throws Exception {
+        MemoryBudget.Account greedy = holding(1000);
+        Future<Boolean> more = reserve(greedy, 100);
+        Future<Boolean> other = reserve(open(), ALLOWANCE_BYTES + 100);
+        assertFalse(other.isDone());
+
+        greedy.setQueued(ALLOWANCE_BYTES + 900, 0, 0);
+        assertTrue(other.get(30, SECONDS));
+        assertFalse(more.isDone());
     }
 
     @Test
@@ -137,7 +150,7 @@ class MemoryBudgetTest {
     void onlyAHolderWhoseClientStallsIsDisconnected(boolean isWriting) throws Exception {
         MemoryBudget.Account holder = holding(1000);
         holding(0).reading.begin();
-        Future<Boolean> waiting = reserve(open(), ALLOWANCE_BYTES + 501);
+        Future<Boolean> waiting = reserve(open(), ALLOWANCE_BYTES + 1);
         assertThrows(TimeoutException.class, () -> waiting.get(100, MILLISECONDS));
         assertEquals(List.of(), aborted);
 
