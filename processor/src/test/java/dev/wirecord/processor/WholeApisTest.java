@@ -71,7 +71,7 @@ class WholeApisTest {
             String file = type.substring(type.indexOf(' ') + 1) + ".json";
             assertThat(compilation)
                     .hadErrorContaining("[SchemaKeyTaken] " + folder + "/two/" + file
-                            + ":1: API key 900 is already used by the " + type + " of package org.example.one, and");
+                            + ":1: API key 900 is already used by the " + type + " of package org.example.one, but");
         }
     }
 

@@ -12,25 +12,25 @@ import org.junit.jupiter.api.Test;
 /** Runs the example of json.md. */
 class JsonPageTest {
 
-    // tag::invoice[]
+    // tag::bill[]
     @KafkaEvent(byName = true)
-    record Invoice(LocalDate due, BigDecimal total) {}
-    // end::invoice[]
+    record Bill(LocalDate due, BigDecimal total) {}
+    // end::bill[]
 
     @Test
     void theExampleHasTheOutputShown() {
         // tag::convert[]
-        WirecordJson<Invoice> json = WirecordJson.of(Invoice.class);
-        Invoice invoice = new Invoice(LocalDate.of(1970, 1, 31), new BigDecimal("19.99"));
+        WirecordJson<Bill> json = WirecordJson.of(Bill.class);
+        Bill bill = new Bill(LocalDate.of(1970, 1, 31), new BigDecimal("19.99"));
 
-        String wire = json.toJson(invoice, 1);
-        String readable = json.withReadableValues().toJson(invoice, 1);
+        String wire = json.toJson(bill, 1);
+        String readable = json.withReadableValues().toJson(bill, 1);
         // end::convert[]
 
         Page page = Page.read("reference/json.md");
         page.assertShowsExamplesOf(JsonPageTest.class);
         assertEquals(page.blocks("json").get(0).lines().toList(), List.of(wire, readable));
-        assertEquals(invoice, json.fromJson(wire, 1));
-        assertEquals(invoice, json.fromJson(readable, 1));
+        assertEquals(bill, json.fromJson(wire, 1));
+        assertEquals(bill, json.fromJson(readable, 1));
     }
 }
