@@ -75,8 +75,8 @@ class ClassShapesTest {
             return size;
         }
 
-        void setSize(byte size) {
-            this.size = size;
+        void setSize(byte value) {
+            size = value;
         }
     }
 

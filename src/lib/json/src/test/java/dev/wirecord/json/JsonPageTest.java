@@ -12,25 +12,25 @@ import org.junit.jupiter.api.Test;
 /** Runs the example of json.md. */
 class JsonPageTest {
 
-    // tag::bill[]
+    // tag::quote[]
     @KafkaEvent(byName = true)
-    record Bill(LocalDate due, BigDecimal total) {}
-    // end::bill[]
+    record Quote(LocalDate due, BigDecimal total) {}
+    // end::quote[]
 
     @Test
     void theExampleHasTheOutputShown() {
         // tag::convert[]
-        WirecordJson<Bill> json = WirecordJson.of(Bill.class);
-        Bill bill = new Bill(LocalDate.of(1970, 1, 31), new BigDecimal("19.99"));
+        WirecordJson<Quote> json = WirecordJson.of(Quote.class);
+        Quote quote = new Quote(LocalDate.of(1970, 1, 31), new BigDecimal("19.99"));
 
-        String wire = json.toJson(bill, 1);
-        String readable = json.withReadableValues().toJson(bill, 1);
+        String wire = json.toJson(quote, 1);
+        String readable = json.withReadableValues().toJson(quote, 1);
         // end::convert[]
 
         Page page = Page.read("reference/json.md");
         page.assertShowsExamplesOf(JsonPageTest.class);
         assertEquals(page.blocks("json").get(0).lines().toList(), List.of(wire, readable));
-        assertEquals(bill, json.fromJson(wire, 1));
-        assertEquals(bill, json.fromJson(readable, 1));
+        assertEquals(quote, json.fromJson(wire, 1));
+        assertEquals(quote, json.fromJson(readable, 1));
     }
 }
