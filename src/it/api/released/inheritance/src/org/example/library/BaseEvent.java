@@ -57,7 +57,9 @@ public abstract class BaseEvent {
 
     @Override
     public final boolean equals(Object other) {
-        return other instanceof BaseEvent event && event.getClass() == getClass() && event.values().equals(values());
+        return other instanceof BaseEvent event
+                && event.getClass() == getClass()
+                && event.values().equals(values());
     }
 
     @Override

@@ -81,7 +81,10 @@ public final class Library {
             connection.close();
             System.out.println("closed gracefully: " + second.closeGracefully(Duration.ofSeconds(30)));
         }
-        Throwable failure = connection.send(new CopiesRequest("Emma")).handle((response, e) -> e).join();
+        Throwable failure = connection
+                .send(new CopiesRequest("Emma"))
+                .handle((response, e) -> e)
+                .join();
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         System.out.println("not handled after close: " + (cause instanceof RequestNotHandledException));
     }
