@@ -56,11 +56,11 @@ class DeclarationsTest {
             or null if it is `nullable`. | @KafkaField([defaultValue = "2030-01-31T12:00Z"~nullable = "0+"]) OffsetDateTime t | ''
             such as "12:30". | @KafkaField(defaultValue = "[-1~12:30]") LocalTime t | ''
             whose default is "" or "null". | @KafkaField(adapter = LongText.class[, defaultValue = "a"~]) String s | ''
-            "OrderId" is already the name of orderId. | int orderId, [~@KafkaField(name = "Other")] int order_id | ''
+            "OrderId" is already used by orderId. | int orderId, [~@KafkaField(name = "Other")] int order_id | ''
             k cannot be a map key | List<R> r | record R([@KafkaField(mapKey = true)~] String[] k) {}
             change the type to Integer. | @KafkaField(nullable = "0+") [int~Integer] i | ''
             change the type to Character. | @KafkaField(adapter = A.class, nullable = "0+") [char~Character] c | interface A { static int toWire(char c) { return c; } static char fromWire(int i) { return (char) i; } }
-            does not fit the enum code -1. | @KafkaField(type = WireType.UINT16) K k | @KafkaEnum(type = int.class) enum K { @KafkaCode([-1~65535]) A }
+            cannot encode the enum code -1. | @KafkaField(type = WireType.UINT16) K k | @KafkaEnum(type = int.class) enum K { @KafkaCode([-1~65535]) A }
             an int32 is a number from | @KafkaField(defaultValue = "[99999999999~9]") V v | @KafkaValue record V(int v) {}
             S contains itself through s | S a | sealed interface S {} @KafkaCode(0) record P([S s~]) implements S {} @KafkaCode(1) record Q() implements S {}
             V contains itself through v | [V v~] | [@KafkaValue record V(Optional<V> v) {}~]
