@@ -192,6 +192,8 @@ class TenantsTest {
                 producer.send(new ProducerRecord<>("moving", 0, null, "before"));
                 producer.commitTransaction();
                 assertEquals(List.of("before"), Clients.poll(consumer::poll, 1));
+                // A slow failover can cost the consumer its assignment, and it would then read this record again.
+                consumer.commitSync();
                 producer.beginTransaction();
                 producer.send(new ProducerRecord<>("moving", 1, null, "during")).get();
 
