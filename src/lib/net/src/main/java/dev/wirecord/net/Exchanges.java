@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  *
  * <p>The history takes at most 64 MiB or a quarter of the heap. An exchange has a response only once that has been
  * written to the client's socket. Without the history, after {@code history(false)} on the builder, {@code await}
- * throws.
+ * throws. Mock and server omit the requests of a gateway's session check that have the client id {@code wirecord-session-check}.
  */
 public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
 

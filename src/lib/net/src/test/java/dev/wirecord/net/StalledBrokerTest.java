@@ -2,6 +2,7 @@ package dev.wirecord.net;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
@@ -14,7 +15,6 @@ import dev.wirecord.kafka.ListGroupsRequestBuilder;
 import dev.wirecord.kafka.ListGroupsResponseBuilder;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
-import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.UpdateFeaturesRequest;
 import dev.wirecord.net.clients.Await;
@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,8 @@ class StalledBrokerTest {
     private static final Filter SERVES = (request, context, next) -> request.body() instanceof ListGroupsRequest
             ? completedFuture(request.respond(new ListGroupsResponseBuilder().build()))
             : next.send(request);
+
+    private final CountDownLatch proofs = new CountDownLatch(1);
 
     @Test
     void aBrokerThatOffersNoSaslGetsNoExtraRequest() throws Exception {
@@ -64,7 +67,12 @@ class StalledBrokerTest {
                 KafkaProxy gateway = gateway(network.address());
                 KafkaConnection first = KafkaConnection.open(gateway.address());
                 KafkaConnection second = KafkaConnection.open(gateway.address())) {
-            awaitProbe(network.exchanges());
+            // Only the probe's last request has this correlation id.
+            network.exchanges()
+                    .await(
+                            MetadataRequest.class,
+                            exchange -> exchange.id().correlationId() == 0,
+                            Duration.ofSeconds(60));
             network.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
             network.on(MetadataRequest.class).answerLater(request -> new CompletableFuture<>());
 
@@ -145,7 +153,7 @@ class StalledBrokerTest {
         try (MockBroker kafka = startLikeKafka(MockBroker.builder());
                 KafkaProxy gateway = gateway(kafka.address());
                 KafkaConnection client = KafkaConnection.open(gateway.address())) {
-            awaitProbe(kafka.exchanges());
+            awaitProbe();
             kafka.on(MetadataRequest.class).answerLater(request -> new CompletableFuture<>());
 
             assertServed(client);
@@ -159,7 +167,7 @@ class StalledBrokerTest {
                 KafkaProxy gateway = gateway(kafka.address());
                 RawClient client = new RawClient(gateway.address())) {
             negotiate(client);
-            awaitProbe(kafka.exchanges());
+            awaitProbe();
             kafka.on(MetadataRequest.class).answerLater(request -> new CompletableFuture<>());
             assertEquals(2, client.add(0, LIST_GROUPS).send().readCorrelationId());
 
@@ -170,21 +178,11 @@ class StalledBrokerTest {
     }
 
     @Test
-    void aRuleOfTheProxyProvesNoSession() throws Exception {
-        try (MockBroker kafka = startLikeKafka(MockBroker.builder().sasl(USERS));
-                KafkaProxy gateway = gateway(kafka.address())) {
-            gateway.on(MetadataRequest.class).answer(request -> new MetadataResponseBuilder().build());
-
-            assertAnonymousClientIsDisconnected(gateway);
-        }
-    }
-
-    @Test
     void theConnectionsOwnCheckOverridesTheProbe() throws Exception {
         try (MockBroker kafka = startLikeKafka(MockBroker.builder());
                 KafkaProxy gateway = gateway(kafka.address());
                 KafkaConnection earlier = KafkaConnection.open(gateway.address())) {
-            awaitProbe(kafka.exchanges());
+            awaitProbe();
             assertServed(earlier);
 
             // As a load balancer does once its new brokers have SASL.
@@ -195,16 +193,20 @@ class StalledBrokerTest {
         }
     }
 
-    /** Waits until the broker has responded to the probe's last request, which alone has this correlation id. */
-    private static void awaitProbe(Exchanges exchanges) {
-        exchanges.await(MetadataRequest.class, exchange -> exchange.id().correlationId() == 0, Duration.ofSeconds(60));
+    /** Waits until the mock has handled the probe's last request, which its exchanges omit. */
+    private void awaitProbe() throws InterruptedException {
+        assertTrue(proofs.await(60, TimeUnit.SECONDS));
     }
 
     /** Starts a mock that offers SaslHandshake and UpdateFeatures with or without SASL, as Kafka does. */
-    private static MockBroker startLikeKafka(MockBrokerBuilder builder) {
+    private MockBroker startLikeKafka(MockBrokerBuilder builder) {
         MockBroker kafka = builder.start();
         kafka.on(SaslHandshakeRequest.class).fail(KafkaError.ILLEGAL_SASL_STATE);
         kafka.on(UpdateFeaturesRequest.class).fail(KafkaError.NOT_CONTROLLER);
+        kafka.on(MetadataRequest.class).forClient("wirecord-session-check").change((request, response) -> {
+            proofs.countDown();
+            return response;
+        });
         return kafka;
     }
 

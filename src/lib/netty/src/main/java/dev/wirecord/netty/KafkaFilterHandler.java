@@ -80,7 +80,6 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
     private volatile @Nullable FilterSession session;
     private @Nullable FilterConnection connection;
-    private @Nullable KafkaRelay relay;
 
     private KafkaFilterHandler(Builder builder) {
         this.chain = builder.chain;
@@ -135,16 +134,11 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
             connection = chain.connect(SocketAddresses.toInet(channel.remoteAddress()));
             brokerId.ifPresent(connection::setBrokerId);
             clientCertificate(channel).ifPresent(connection::setClientCertificate);
-            relay = channel.pipeline().get(KafkaRelay.class);
+            KafkaRelay relay = channel.pipeline().get(KafkaRelay.class);
             if (relay != null) {
                 connection.setBrokerHost(relay.brokerAddress().getHostString());
                 connection.setSaslDisabledHint(relay.sasl()::isSaslProbablyDisabled);
             }
-        }
-        if (relay != null && relay.sasl().isSaslDisabled()) {
-            // The filters' own responses then no longer wait for a session check with the broker.
-            connection.setBrokerHost("");
-            relay = null;
         }
         if (newPrincipal != null) {
             connection.setPrincipal(newPrincipal);

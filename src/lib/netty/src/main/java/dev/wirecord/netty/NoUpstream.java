@@ -9,9 +9,11 @@ import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.KafkaCodecs;
+import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.net.filter.Request;
 import dev.wirecord.net.filter.Response;
 import dev.wirecord.net.internal.limits.ThrottledLog;
+import dev.wirecord.net.internal.relay.SessionProof;
 import dev.wirecord.schema.Versions;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -64,8 +66,14 @@ final class NoUpstream {
         }
     }
 
-    /** Offers only ApiVersions, to which the filters add their APIs, and closes at any other request, as a broker does. */
+    /**
+     * Offers only ApiVersions, to which the filters add their APIs, and closes at any other request, as a broker does. The
+     * exception is a gateway's session check, which the filters have let through.
+     */
     static Response respond(Request request) {
+        if (SessionProof.UNADVERTISED.matches(request.correlationId(), request.buffers()[0])) {
+            return respond(request, new MetadataResponseBuilder().build());
+        }
         if (request.apiKey() != ApiKeys.API_VERSIONS) {
             LOG.log(
                     Level.INFO,
@@ -82,7 +90,11 @@ final class NoUpstream {
                         .maxVersion((short) versions.highest())
                         .build()))
                 .build();
+        return respond(request, offer);
+    }
+
+    private static Response respond(Request request, Object body) {
         return request.responseFrom(ByteBuffer.wrap(FRAMES.encodeResponse(
-                ApiKeys.API_VERSIONS, request.apiVersion(), new ResponseHeader(request.correlationId()), offer)));
+                request.apiKey(), request.apiVersion(), new ResponseHeader(request.correlationId()), body)));
     }
 }

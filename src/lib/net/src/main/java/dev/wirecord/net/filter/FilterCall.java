@@ -5,6 +5,8 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.RejectedValues;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
+import dev.wirecord.net.internal.relay.RuledUpstream;
+import dev.wirecord.net.internal.relay.SessionEvidence;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -28,6 +30,7 @@ public final class FilterCall {
 
     private final FilterConnection connection;
     private final Next upstream;
+    private final SessionEvidence evidence;
 
     private final CompletableFuture<Void> forwarded = new CompletableFuture<>();
     private final CompletableFuture<Response> response = new CompletableFuture<>();
@@ -65,6 +68,7 @@ public final class FilterCall {
     FilterCall(FilterConnection connection, Next upstream) {
         this.connection = connection;
         this.upstream = upstream;
+        this.evidence = upstream instanceof RuledUpstream<?> ruled ? ruled.evidence() : connection.evidence();
     }
 
     /**
@@ -163,10 +167,13 @@ public final class FilterCall {
 
     /** Completes if a filter may serve the client's request itself, and otherwise fails with a disconnect. */
     CompletionStage<?> verifySession(Request served) {
-        UpstreamSession session = connection.upstreamSession();
-        return hasValidSession || session.isValid() || !connection.dependsOnUpstreamSession()
+        return hasValidSession || evidence.isValid() || !connection.dependsOnUpstreamSession(evidence)
                 ? CompletableFuture.completedFuture(null)
-                : session.verify(this, connection, served).thenRun(() -> hasValidSession = true);
+                : connection.upstreamSession().verify(this, connection, served).thenRun(() -> hasValidSession = true);
+    }
+
+    SessionEvidence evidence() {
+        return evidence;
     }
 
     /** Lets the timeout run again, because the filters no longer wait for the session check that is in flight. */
@@ -259,7 +266,7 @@ public final class FilterCall {
     }
 
     /** Sends a request that has left the last filter, unless the call has ended. */
-    CompletionStage<Response> sendUpstream(Request outgoing, boolean isOwn) {
+    CompletionStage<Response> sendUpstream(Request outgoing, boolean isOwn, boolean skipsRules) {
         synchronized (this) {
             if (outcome != null) {
                 return hasEnded(outgoing);
@@ -272,7 +279,7 @@ public final class FilterCall {
                 spentNanos = 0;
             }
         }
-        CompletionStage<Response> result = FilterStep.attempt(() -> upstream.send(outgoing))
+        CompletionStage<Response> result = FilterStep.attempt(() -> transmit(outgoing, skipsRules))
                 .whenComplete((received, error) -> {
                     synchronized (this) {
                         upstreamCalls--;
@@ -281,8 +288,8 @@ public final class FilterCall {
                     }
                     if (received != null && received.isDisconnect()) {
                         isUpstreamClosed = true;
-                    } else if (received != null) {
-                        connection.upstreamSession().observe(outgoing, received);
+                    } else if (received != null && received.hasBody() && !(upstream instanceof RuledUpstream)) {
+                        evidence.onResponse(outgoing.id(), outgoing::frame, received::frame);
                     }
                 });
         if (isOwn) {
@@ -293,6 +300,14 @@ public final class FilterCall {
             forwarded.complete(null);
         }
         return Fetches.isFetch(outgoing) ? result.thenApply(received -> screen(outgoing, received)) : result;
+    }
+
+    private CompletionStage<Response> transmit(Request outgoing, boolean skipsRules) {
+        if (upstream instanceof RuledUpstream<?> ruled) {
+            return (skipsRules ? (Next) ruled.pastRules() : upstream).send(outgoing);
+        }
+        evidence.onRequest(outgoing.apiKey());
+        return upstream.send(outgoing);
     }
 
     /** Lets the client's next request start while a handler works on this one, if the chain allows that. */

@@ -7,6 +7,7 @@ import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.VersionLimits;
+import dev.wirecord.net.internal.relay.SessionEvidence;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -41,6 +42,7 @@ public final class FilterConnection implements AutoCloseable {
     private final FetchFailures fetchFailures = new FetchFailures();
     private final ProduceOrder produceOrder = new ProduceOrder(System::nanoTime);
     private final UpstreamSession upstreamSession = new UpstreamSession();
+    private final SessionEvidence evidence;
 
     private final AtomicInteger ownRequests = new AtomicInteger();
     private final ClientConnection client = new ClientConnection();
@@ -63,6 +65,7 @@ public final class FilterConnection implements AutoCloseable {
         this.filters = filters;
         this.sasl = !filters.isEmpty() && filters.get(0) instanceof SaslTermination first ? first : null;
         this.codecs = codecs;
+        this.evidence = new SessionEvidence(codecs.registry());
         this.watchdog = watchdog;
         this.hasConcurrentHandlers = hasConcurrentHandlers;
         this.remoteAddress = remoteAddress;
@@ -98,14 +101,13 @@ public final class FilterConnection implements AutoCloseable {
      * Sets the host name of the broker that requests are forwarded to. {@linkplain FilterChain#withUpstreamSasl Upstream SASL}
      * needs it for Kerberos, and with it no filter responds itself to a client without a valid SASL session with that broker.
      *
-     * <p>To check the session, the chain sends two ApiVersions requests before a connection's first such response. Unless it
-     * has seen the client authenticate, it also sends a request that requires a session, normally Metadata without topics. If
-     * sessions expire, it checks before each later response. If they do not, a principal from a filter or the transport
-     * replaces the check.
+     * <p>The chain checks the session before a connection's first such response, with up to two ApiVersions requests. Unless it
+     * has seen the client authenticate or a forwarded request succeed, it also sends a request that requires a session, normally
+     * Metadata without topics. If sessions expire, it checks before each later response. If they do not, a principal from a
+     * filter or the transport replaces the check.
      *
-     * <p>The check waits for the broker, unless there is a {@linkplain #setSaslDisabledHint hint}. It is skipped if the broker's
-     * ApiVersions response offers no SASL. Kafka's brokers always offer it, so set an empty host once the transport knows that
-     * the broker serves this connection without SASL.
+     * <p>The check waits for the broker, unless there is a {@linkplain #setSaslDisabledHint hint}. It is skipped if the host is
+     * empty, if the broker's ApiVersions response offers no SASL, or if a forwarded request has succeeded without SASL.
      */
     public void setBrokerHost(String host) {
         brokerHost = Objects.requireNonNull(host, "host");
@@ -113,7 +115,8 @@ public final class FilterConnection implements AutoCloseable {
 
     /**
      * Sets a hint that lets filters respond while the broker stalls. The chain calls it only while a {@linkplain #setBrokerHost
-     * session check} has had no result for a second, and never after a SASL handshake or a failed check on this connection.
+     * session check} has had no result for a second, and never after a SASL request, an authentication error or a failed
+     * check on this connection.
      *
      * @param isSaslDisabled returns whether the listener probably has SASL disabled, such as from a recent probe on another
      *     connection. It is called on any thread, and must not block
@@ -294,9 +297,14 @@ public final class FilterConnection implements AutoCloseable {
         return upstreamSession;
     }
 
+    /** Returns what the responses of an upstream without rules show about the session. */
+    SessionEvidence evidence() {
+        return evidence;
+    }
+
     /** Returns whether only the broker can tell if the client has authenticated. */
-    boolean dependsOnUpstreamSession() {
-        return sasl == null && !brokerHost.isEmpty() && (principal().isEmpty() || upstreamSession.canExpire());
+    boolean dependsOnUpstreamSession(SessionEvidence session) {
+        return sasl == null && !brokerHost.isEmpty() && (principal().isEmpty() || session.canExpire());
     }
 
     /** Returns a negative correlation id, because clients count upwards from 0. */

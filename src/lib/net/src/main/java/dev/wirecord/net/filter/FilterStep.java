@@ -5,6 +5,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.entity.UnsupportedEntityException;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.VersionLimits;
+import dev.wirecord.net.internal.relay.RuledUpstream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes requests to one filter of a chain, or upstream after the last.
  *
+ * @param index that of the filter. After the last come the upstream, and then the broker {@linkplain RuledUpstream past the rules}
  * @param isOwn whether the requests are a filter's own, which do not let the client's next request start
  */
 record FilterStep(FilterConnection connection, FilterCall call, int index, boolean isOwn) implements Next {
@@ -63,7 +65,8 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
     }
 
     private CompletionStage<Response> sendUpstream(Request request) {
-        CompletionStage<Response> response = call.sendUpstream(request, isOwn);
+        CompletionStage<Response> response =
+                call.sendUpstream(request, isOwn, index > connection.filters().size());
         return request.apiKey() == ApiKeys.API_VERSIONS
                 ? response.thenApply(offer -> restrict(request, offer))
                 : response;

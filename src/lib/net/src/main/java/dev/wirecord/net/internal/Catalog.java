@@ -6,8 +6,10 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.io.ReadLimits;
+import dev.wirecord.io.ReadProfile;
 import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.schema.MessageType;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -19,6 +21,9 @@ public final class Catalog {
     /** Generous, because requests are limited when they are read, and clients choose the size of their responses. */
     public static final ReadLimits LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(1 << 30);
 
+    /** Accepts what Kafka accepts, for frames that only pass through. */
+    public static final Frames LENIENT_FRAMES = new Frames(REGISTRY, ReadProfile.KAFKA, LIMITS);
+
     private Catalog() {}
 
     /**
@@ -28,12 +33,19 @@ public final class Catalog {
     public static Set<Integer> customApis(CodecRegistry registry) {
         return registry.apis().stream()
                 .flatMap(api -> api.request().stream())
-                .filter(request -> REGISTRY.api(request.apiKey())
-                        .flatMap(Api::request)
-                        .filter(kafka -> kafka.name().equals(request.name()))
-                        .isEmpty())
                 .map(CodecEntry::apiKey)
+                .filter(apiKey -> isCustom(registry, apiKey))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Returns whether a key is one of the {@link #customApis} of a registry. */
+    public static boolean isCustom(CodecRegistry registry, int apiKey) {
+        Optional<String> name = requestName(registry, apiKey);
+        return name.isPresent() && !name.equals(requestName(REGISTRY, apiKey));
+    }
+
+    private static Optional<String> requestName(CodecRegistry registry, int apiKey) {
+        return registry.api(apiKey).flatMap(Api::request).map(CodecEntry::name);
     }
 
     /** Returns the APIs of a registry, completed with those of Kafka's that it lacks. */

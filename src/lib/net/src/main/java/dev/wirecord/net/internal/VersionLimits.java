@@ -146,9 +146,4 @@ public final class VersionLimits {
                         .maxVersion((short) highest)
                         .build();
     }
-
-    /** Returns whether an offer has SaslHandshake. Kafka's brokers offer it on every listener, also on those without SASL. */
-    public static boolean offersSasl(ApiVersionsResponse offer) {
-        return offer.apiKeys().stream().anyMatch(api -> api.apiKey() == ApiKeys.SASL_HANDSHAKE);
-    }
 }

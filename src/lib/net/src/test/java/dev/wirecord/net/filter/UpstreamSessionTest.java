@@ -15,6 +15,9 @@ import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
+import dev.wirecord.kafka.LeaveGroupRequestBuilder;
+import dev.wirecord.kafka.LeaveGroupResponseBuilder;
+import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.SaslAuthenticateRequestBuilder;
 import dev.wirecord.kafka.SaslAuthenticateResponseBuilder;
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the session check against an upstream that terminates SASL, and serves ApiVersions without a session. */
@@ -49,6 +53,8 @@ class UpstreamSessionTest {
     private FilterConnection connection = connect(FilterChain.of(SERVES));
     private List<Integer> offered = List.of(ApiKeys.METADATA, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
     private Function<Request, CompletionStage<Response>> others = request -> completedFuture(Response.disconnect());
+    private String mechanism = "PLAIN";
+    private int authenticateVersion = 1;
     private String challenge = "";
     private long lifetimeMs;
 
@@ -91,17 +97,127 @@ class UpstreamSessionTest {
     /** The challenges are those of PLAIN, of SCRAM in RFC 5802, and of a rejected OAUTHBEARER token in RFC 7628. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ''                                 | true
-            v=rmF9pqV8S7suAoZWja4dJRkFsKQ=     | true
-            r=nonce,s=QSXCR+Q6sek8bf92,i=4096  | false
-            {"status":"invalid_token"}         | false
+            PLAIN         | ''                                | true
+            SCRAM-SHA-256 | v=rmF9pqV8S7suAoZWja4dJRkFsKQ=    | true
+            SCRAM-SHA-512 | v=rmF9pqV8S7suAoZWja4dJRkFsKQ=    | true
+            SCRAM-SHA-256 | r=nonce,s=QSXCR+Q6sek8bf92,i=4096 | false
+            SCRAM-SHA-256 | ''                                | false
+            OAUTHBEARER   | ''                                | true
+            OAUTHBEARER   | {"status":"invalid_token"}        | false
+            CUSTOM        | ''                                | false
+            CUSTOM        | v=1                               | false
             """)
-    void onlyACompleteAuthenticationReplacesTheProof(String lastChallenge, boolean isComplete) throws Exception {
+    void onlyACompleteAuthenticationReplacesTheProof(String name, String lastChallenge, boolean isComplete)
+            throws Exception {
+        mechanism = name;
         challenge = lastChallenge;
         authenticate();
 
         assertEquals(isComplete, isServed());
         assertEquals(!isComplete, received.contains(ApiKeys.METADATA));
+    }
+
+    @Test
+    void aForwardedSuccessCompletesAnyMechanism() throws Exception {
+        mechanism = "CUSTOM";
+        authenticate();
+        forward(4, new LeaveGroupRequestBuilder().build(), new LeaveGroupResponseBuilder().build());
+
+        assertTrue(isServed());
+        assertFalse(received.contains(ApiKeys.METADATA));
+    }
+
+    @Test
+    void aForwardedSuccessDoesNotExtendASession() throws Exception {
+        mechanism = "CUSTOM";
+        lifetimeMs = Duration.ofHours(1).toMillis();
+        authenticate();
+        forward(4, new LeaveGroupRequestBuilder().build(), new LeaveGroupResponseBuilder().build());
+
+        assertFalse(isServed());
+    }
+
+    @Test
+    void aSessionOfUnknownLifetimeNeedsTheProofEachTime() throws Exception {
+        authenticateVersion = 0;
+        authenticate();
+        others = request -> completedFuture(request.respond(new MetadataResponseBuilder().build()));
+        assertTrue(isServed());
+
+        others = request -> completedFuture(Response.disconnect());
+        assertFalse(isServed());
+    }
+
+    @Test
+    void aForwardedSuccessWithoutSaslEndsTheChecks() throws Exception {
+        forward(4, new LeaveGroupRequestBuilder().build(), new LeaveGroupResponseBuilder().build());
+
+        assertTrue(isServed());
+        assertEquals(List.of(ApiKeys.LEAVE_GROUP), received);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {"SASL_AUTHENTICATION_FAILED", "ILLEGAL_SASL_STATE", "GROUP_AUTHORIZATION_FAILED", "INVALID_REQUEST"
+            })
+    void aForwardedErrorProvesNoSession(KafkaError error) throws Exception {
+        forward(
+                4,
+                new LeaveGroupRequestBuilder().build(),
+                new LeaveGroupResponseBuilder().errorCode(error.code()).build());
+
+        assertFalse(isServed());
+        assertEquals(List.of(ApiKeys.LEAVE_GROUP, ApiKeys.API_VERSIONS), received.subList(0, 2));
+        assertEquals(ApiKeys.METADATA, received.get(received.size() - 1));
+    }
+
+    @Test
+    void aForwardedResponseWithoutErrorCodesProvesNoSession() throws Exception {
+        forward(12, new MetadataRequestBuilder().topics(List.of()).build(), new MetadataResponseBuilder().build());
+
+        assertFalse(isServed());
+    }
+
+    @Test
+    void theHintDoesNotApplyAfterAnAuthenticationError() throws Exception {
+        connection.setSaslDisabledHint(() -> true);
+        forward(
+                4,
+                new LeaveGroupRequestBuilder().build(),
+                new LeaveGroupResponseBuilder()
+                        .errorCode(KafkaError.SASL_AUTHENTICATION_FAILED.code())
+                        .build());
+        others = request -> disconnectAfterAStall();
+
+        assertFalse(isServed());
+    }
+
+    @Test
+    void theHintDoesNotApplyAfterAHandshake() throws Exception {
+        connection.setSaslDisabledHint(() -> true);
+        send(1, new SaslHandshakeRequest("PLAIN"));
+        others = request -> disconnectAfterAStall();
+
+        assertFalse(isServed());
+    }
+
+    @Test
+    void aListenerWithOnlyCustomApisGetsTheProofToo() throws Exception {
+        offered = List.of(ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
+
+        assertFalse(isServed());
+        assertEquals(List.of(ApiKeys.API_VERSIONS, ApiKeys.API_VERSIONS, ApiKeys.METADATA), received);
+    }
+
+    @Test
+    void kafkaIsCheckedWithOneRequest() throws Exception {
+        offered = List.of(ApiKeys.METADATA, ApiKeys.SASL_HANDSHAKE, ApiKeys.UPDATE_FEATURES);
+        others = request -> completedFuture(request.respond(new MetadataResponseBuilder().build()));
+        send(0, new ApiVersionsRequestBuilder().build());
+
+        assertTrue(isServed());
+        assertTrue(isServed());
+        assertEquals(List.of(ApiKeys.API_VERSIONS, ApiKeys.METADATA), received);
     }
 
     @Test
@@ -153,6 +269,11 @@ class UpstreamSessionTest {
                 send(4, new HeartbeatRequestBuilder().build()).body());
     }
 
+    /** Takes longer than the stall timeout. A slow machine can only hide a failure, and not cause one. */
+    private static CompletionStage<Response> disconnectAfterAStall() {
+        return new CompletableFuture<Response>().completeOnTimeout(Response.disconnect(), 2, TimeUnit.SECONDS);
+    }
+
     private static FilterConnection connect(FilterChain chain) {
         FilterConnection created = chain.connect(InetSocketAddress.createUnresolved("client", 1));
         created.setBrokerHost("broker");
@@ -161,12 +282,20 @@ class UpstreamSessionTest {
 
     private void authenticate() throws Exception {
         send(0, new ApiVersionsRequestBuilder().build());
-        send(1, new SaslHandshakeRequest("PLAIN"));
+        send(1, new SaslHandshakeRequest(mechanism));
         send(
-                1,
+                authenticateVersion,
                 new SaslAuthenticateRequestBuilder()
                         .authBytes(UTF_8.encode("token"))
                         .build());
+    }
+
+    /** Sends a request that the filter forwards, and lets the upstream respond to only that one. */
+    private void forward(int version, Object request, Object response) throws Exception {
+        Function<Request, CompletionStage<Response>> usual = others;
+        others = forwarded -> completedFuture(forwarded.respond(response));
+        send(version, request);
+        others = usual;
     }
 
     private boolean isServed() throws Exception {

@@ -100,6 +100,11 @@ public final class ServerAuthenticator {
         return lifetime;
     }
 
+    /** Returns whether the listener requires SASL. */
+    public boolean isEnabled() {
+        return users != null;
+    }
+
     /** Returns the keys of the APIs that are advertised without a rule. */
     public Set<Integer> apis() {
         return users == null ? Set.of(ApiKeys.API_VERSIONS) : CONNECTION_APIS;

@@ -202,13 +202,13 @@ public final class ClientSocket {
         if (!isAccepted) {
             lastRejectedCall = System.nanoTime();
             conversation.abandon(request.exchange());
-            dispatcher.log().add(request.exchange());
+            log(request, pipeline);
             dispatcher.finish(request);
             return;
         }
         session.setBusy(true);
         try {
-            dispatcher.log().add(request.exchange());
+            log(request, pipeline);
             CompletionStage<PipelineResponse> response = pipeline.handle(request);
             if (request.isServedConcurrently()) {
                 queue.countAsServed();
@@ -227,6 +227,12 @@ public final class ClientSocket {
         }
         if (request.isLast()) {
             queue.rejectRequests();
+        }
+    }
+
+    private void log(PipelineRequest request, Handler pipeline) {
+        if (pipeline.isLogged(request)) {
+            dispatcher.log().add(request.exchange());
         }
     }
 

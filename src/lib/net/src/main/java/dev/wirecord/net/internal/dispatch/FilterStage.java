@@ -3,9 +3,12 @@ package dev.wirecord.net.internal.dispatch;
 import dev.wirecord.net.filter.FilterCall;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.FilterConnection;
+import dev.wirecord.net.filter.Next;
 import dev.wirecord.net.filter.Request;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.filter.Response;
+import dev.wirecord.net.internal.relay.RuledUpstream;
+import dev.wirecord.net.internal.relay.SessionEvidence;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -18,35 +21,58 @@ public final class FilterStage implements Handler {
     /** Limits the responses that wait behind the one that a filter needs. Java clients have 5 requests in flight. */
     static final int MAX_FORWARDED_REQUESTS = 16;
 
+    /** The stage after a proxy's rules. */
+    public interface Broker extends Handler {
+        /** Returns what the responses of this stage show about the client's session. */
+        SessionEvidence evidence();
+    }
+
+    /** Sends the requests that leave the filters of a proxy, for one request of the client. */
+    private record ProxyUpstream(Next rules, Next pastRules, SessionEvidence evidence)
+            implements Next, RuledUpstream<Next> {
+        @Override
+        public CompletionStage<Response> send(Request request) {
+            return rules.send(request);
+        }
+    }
+
     private final Dispatcher dispatcher;
     private final ClientSession session;
     private final FilterConnection filters;
     private final Handler next;
+    private final @Nullable Broker broker;
     private final SerialExecutor nextCalls;
 
     /** Why a later stage has closed the connection, for the reading thread to report. */
     private volatile @Nullable Throwable closeReason;
 
-    private FilterStage(Dispatcher dispatcher, FilterChain chain, ClientSession session, Handler next) {
+    private FilterStage(
+            Dispatcher dispatcher, FilterChain chain, ClientSession session, Handler next, @Nullable Broker broker) {
         this.dispatcher = dispatcher;
         this.session = session;
         this.filters = session.connect(chain);
         this.next = next;
+        this.broker = broker;
         this.nextCalls = new SerialExecutor(dispatcher.threads());
     }
 
     /** Puts the filters, if there are any, before a stage. Call it on the thread that reads the connection. */
     public static Handler before(Handler next, Dispatcher dispatcher, ClientSession session) {
+        return before(next, null, dispatcher, session);
+    }
+
+    /** Puts the filters before a stage that leads to a broker, which their session checks can also reach directly. */
+    public static Handler before(Handler next, @Nullable Broker broker, Dispatcher dispatcher, ClientSession session) {
         return dispatcher
                 .filters()
-                .<Handler>map(chain -> new FilterStage(dispatcher, chain, session, next))
+                .<Handler>map(chain -> new FilterStage(dispatcher, chain, session, next, broker))
                 .orElse(next);
     }
 
     @Override
     public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
 
-        FilterCall call = filters.handle(request.exchange().frame(), outgoing -> forward(request, outgoing));
+        FilterCall call = filters.handle(request.exchange().frame(), upstream(request));
         // Like every stage, it returns only when the request has been passed on, which authentication and closing rely
         // on.
         session.await(call.forwarded().toCompletableFuture());
@@ -86,10 +112,18 @@ public final class FilterStage implements Handler {
         }
     }
 
-    private CompletionStage<Response> forward(PipelineRequest origin, Request outgoing) {
+    private Next upstream(PipelineRequest origin) {
+        Next rules = outgoing -> forward(origin, outgoing, next);
+        Broker direct = broker;
+        return direct == null
+                ? rules
+                : new ProxyUpstream(rules, outgoing -> forward(origin, outgoing, direct), direct.evidence());
+    }
+
+    private CompletionStage<Response> forward(PipelineRequest origin, Request outgoing, Handler target) {
         PipelineRequest request = origin.derive(join(outgoing.buffers()));
         CompletableFuture<CompletionStage<PipelineResponse>> handled = new CompletableFuture<>();
-        nextCalls.execute(() -> handled.complete(handleNext(request)));
+        nextCalls.execute(() -> handled.complete(pass(request, target)));
         return handled.thenCompose(stage -> stage).thenApply(response -> {
             if (response instanceof PipelineResponse.Close) {
                 // A filter may still respond, but the connection must not outlive the one to its broker.
@@ -104,9 +138,9 @@ public final class FilterStage implements Handler {
         });
     }
 
-    private CompletionStage<PipelineResponse> handleNext(PipelineRequest request) {
+    private CompletionStage<PipelineResponse> pass(PipelineRequest request, Handler target) {
         try {
-            return next.handle(request);
+            return target.handle(request);
         } catch (IOException | RuntimeException | Error e) {
             closeReason = e;
             return PipelineResponse.close().now();

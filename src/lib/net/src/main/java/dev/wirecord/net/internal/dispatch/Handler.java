@@ -22,4 +22,9 @@ public interface Handler {
     default boolean awaitsAuthentication() {
         return false;
     }
+
+    /** Returns whether a request belongs in the exchange log. */
+    default boolean isLogged(PipelineRequest request) {
+        return true;
+    }
 }

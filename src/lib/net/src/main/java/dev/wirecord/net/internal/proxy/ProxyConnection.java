@@ -37,7 +37,10 @@ final class ProxyConnection implements Handler {
         this.versions = versions;
         this.upstream = new Upstream(client, broker, port, dispatcher, rewriter, saslProbe);
         this.filters = FilterStage.before(
-                new RuleChain(dispatcher, RuleChain.Precedence.NEWEST_ONLY, upstream), dispatcher, client.session());
+                new RuleChain(dispatcher, RuleChain.Precedence.NEWEST_ONLY, upstream),
+                upstream,
+                dispatcher,
+                client.session());
         client.session()
                 .filters()
                 .ifPresent(chain -> chain.setSaslDisabledHint(upstream.sasl()::isSaslProbablyDisabled));
@@ -64,10 +67,7 @@ final class ProxyConnection implements Handler {
     @Override
     public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
         // For each request, because the first one can fail over to another broker.
-        request.session()
-                .filters()
-                .ifPresent(
-                        connection -> connection.setBrokerHost(upstream.sasl().isSaslDisabled() ? "" : broker.host()));
+        request.session().filters().ifPresent(connection -> connection.setBrokerHost(broker.host()));
         request.session().pause(port.delay());
         request.session().setBusy(false);
         client.awaitRoomForResponse(request);

@@ -7,12 +7,14 @@ import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.dispatch.FilterStage;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.dispatch.RuleChain;
 import dev.wirecord.net.internal.relay.SaslDetector;
 import dev.wirecord.net.internal.relay.SaslProbe;
+import dev.wirecord.net.internal.relay.SessionEvidence;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.FrameInput;
 import dev.wirecord.net.internal.transport.Transport;
@@ -28,7 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The terminal of a proxy's pipeline: forwards requests to a broker, and reads its responses on a second thread. */
-final class Upstream implements RuleChain.Terminal {
+final class Upstream implements RuleChain.Terminal, FilterStage.Broker {
     private static final Logger LOG = System.getLogger(Upstream.class.getName());
 
     /** Larger responses are streamed, unless something needs all of them. */
@@ -50,6 +52,7 @@ final class Upstream implements RuleChain.Terminal {
 
     private final SaslProbe saslProbe;
     private final SaslDetector sasl = new SaslDetector();
+    private final SessionEvidence evidence;
     private final boolean checksSession;
 
     Upstream(
@@ -65,6 +68,7 @@ final class Upstream implements RuleChain.Terminal {
         this.dispatcher = dispatcher;
         this.rewriter = rewriter;
         this.saslProbe = saslProbe;
+        this.evidence = new SessionEvidence(dispatcher.registry());
         this.checksSession =
                 dispatcher.filters().filter(FilterChain::checksUpstreamSession).isPresent();
     }
@@ -99,7 +103,10 @@ final class Upstream implements RuleChain.Terminal {
             return ResponseFactory.builtIn(request, VersionLimits.unsupportedVersion(Catalog.REGISTRY))
                     .now();
         }
-        sasl.onRequest(request.id().apiKey(), request.id().apiVersion());
+        if (checksSession) {
+            evidence.onRequest(request.id().apiKey());
+            sasl.onRequest(request.id().apiKey(), request.id().apiVersion());
+        }
         if (mayFailOver) {
             mayFailOver = false;
             Optional<ByteBuffer> probed = request.id().apiKey() == ApiKeys.API_VERSIONS
@@ -186,10 +193,18 @@ final class Upstream implements RuleChain.Terminal {
     }
 
     private PipelineResponse rewrite(PipelineRequest request, ByteBuffer frame) {
-        if (checksSession && sasl.onResponse(() -> frame)) {
-            sasl.probe(saslProbe, new ProbedBroker(broker, dispatcher.threads()));
+        if (checksSession) {
+            evidence.onResponse(request.id(), request.exchange()::frame, () -> frame);
+            if (sasl.onResponse(() -> frame)) {
+                sasl.probe(saslProbe, new ProbedBroker(broker, dispatcher.threads()));
+            }
         }
         return rewriter.rewrite(request, frame);
+    }
+
+    @Override
+    public SessionEvidence evidence() {
+        return evidence;
     }
 
     SaslDetector sasl() {

@@ -3,7 +3,6 @@ package dev.wirecord.net.internal.relay;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
-import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.Catalog;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -153,16 +152,18 @@ public final class SaslProbe {
 
     /** Starts with ApiVersions twice, because Kafka then closes the connection without counting a failed authentication. */
     private CompletionStage<Boolean> probe(Broker broker, SessionProof proof, Listener listener) {
-        ByteBuffer apiVersions = encode(ApiKeys.API_VERSIONS, 0, new ApiVersionsRequestBuilder().build());
+        RequestHeader header = new RequestHeader(ApiKeys.API_VERSIONS, 0, 0, "wirecord-sasl-probe");
+        byte[] apiVersions = Catalog.FRAMES.encodeRequest(header, new ApiVersionsRequestBuilder().build());
         List<ByteBuffer> requests =
-                List.of(apiVersions, apiVersions.duplicate(), encode(proof.apiKey(), proof.version(), proof.request()));
+                List.of(ByteBuffer.wrap(apiVersions), ByteBuffer.wrap(apiVersions), proof.encode(0));
         return CompletableFuture.completedFuture(requests)
                 .thenCompose(frames -> broker.sendSeparately(frames, TIMEOUT))
                 .thenApply(responses -> {
                     if (responses.size() == requests.size() && proof.isServedIn(responses.get(2))) {
                         return true;
                     }
-                    if (!responses.isEmpty() && decodeOffer(responses.get(0), 0).errorCode() == 0) {
+                    if (!responses.isEmpty()
+                            && ListenerApis.decode(responses.get(0), 0).isPresent()) {
                         markEnabled(listener);
                     }
                     return false;
@@ -174,16 +175,5 @@ public final class SaslProbe {
                             error);
                     return false;
                 });
-    }
-
-    private static ByteBuffer encode(int apiKey, int version, Object request) {
-        RequestHeader header = new RequestHeader(apiKey, version, 0, "wirecord-sasl-probe");
-        return ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(header, request));
-    }
-
-    static ApiVersionsResponse decodeOffer(ByteBuffer response, int version) {
-        return (ApiVersionsResponse) Catalog.FRAMES
-                .decodeResponse(response.duplicate(), ApiKeys.API_VERSIONS, version)
-                .body();
     }
 }

@@ -1,13 +1,13 @@
 package dev.wirecord.net.internal.relay;
 
 import dev.wirecord.conversation.ApiKeys;
-import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.MetadataRequestBuilder;
-import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.kafka.UpdateFeaturesRequestBuilder;
-import dev.wirecord.kafka.UpdateFeaturesResponse;
 import dev.wirecord.net.internal.Catalog;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -16,34 +16,25 @@ import java.util.Optional;
 /**
  * A request without side effects that a SASL listener serves only after authentication. ApiVersions does not qualify, because
  * proxies that terminate SASL serve it any number of times.
+ *
+ * <p>A gateway cannot tell a mock or server from such a proxy in front of one. They therefore recognize the request by its
+ * bytes, and omit it from the exchanges that tests check.
  */
 public record SessionProof(int apiKey, int version) {
 
-    private static final int METADATA_WITH_ERROR_CODE = 13;
+    /** Proves nothing, but gets the APIs from which a proof is chosen. */
+    public static final SessionProof API_LOOKUP = new SessionProof(ApiKeys.API_VERSIONS, 0);
 
-    /**
-     * Returns whether a listener may require authentication although it has served two ApiVersions requests. The exception is a
-     * mock or server with only a rule for SaslHandshake, to which no client can authenticate.
-     */
-    public static boolean isNeeded(ApiVersionsResponse offer) {
-        return isKafka(offer) || offers(offer, ApiKeys.SASL_AUTHENTICATE);
-    }
+    /** For a listener with only custom APIs. Servers send an empty response, which from this version on is a success. */
+    public static final SessionProof UNADVERTISED = new SessionProof(ApiKeys.METADATA, 13);
 
-    /**
-     * Returns whether an offer is that of Kafka 2.7 or later, which has SaslHandshake with or without SASL. The mock and servers
-     * offer it only if they use it, and a probe would show in the exchanges that their tests check. They lack UpdateFeatures.
-     */
-    public static boolean isKafka(ApiVersionsResponse offer) {
-        return offers(offer, ApiKeys.SASL_HANDSHAKE) && offers(offer, ApiKeys.UPDATE_FEATURES);
-    }
+    private static final String CLIENT_ID = "wirecord-session-check";
 
-    private static boolean offers(ApiVersionsResponse offer, int apiKey) {
-        return offer.apiKeys().stream().anyMatch(api -> api.apiKey() == apiKey);
-    }
-
-    /** Returns Metadata, or UpdateFeatures for a controller's listener, or empty if the listener offers neither. */
-    public static Optional<SessionProof> of(ApiVersionsResponse offer) {
-        return of(offer, ApiKeys.METADATA).or(() -> of(offer, ApiKeys.UPDATE_FEATURES));
+    /** Returns Metadata, or UpdateFeatures for a controller's listener. */
+    static SessionProof of(ApiVersionsResponse offer) {
+        return of(offer, ApiKeys.METADATA)
+                .or(() -> of(offer, ApiKeys.UPDATE_FEATURES))
+                .orElse(UNADVERTISED);
     }
 
     private static Optional<SessionProof> of(ApiVersionsResponse offer, int apiKey) {
@@ -54,33 +45,43 @@ public record SessionProof(int apiKey, int version) {
                 .findFirst();
     }
 
+    /** Returns whether a request is any proof, or the {@link #API_LOOKUP}. */
+    public static boolean isProof(Exchange exchange) {
+        RequestId id = exchange.id();
+        int apiKey = id.apiKey();
+        return (apiKey == ApiKeys.METADATA || apiKey == ApiKeys.UPDATE_FEATURES || apiKey == ApiKeys.API_VERSIONS)
+                && Catalog.REGISTRY.request(apiKey).versions().contains(id.apiVersion())
+                && new SessionProof(apiKey, id.apiVersion()).matches(id.correlationId(), exchange.frame());
+    }
+
+    /** Returns whether a frame is this request. The client id is not enough, because it must not hide a request with an effect. */
+    public boolean matches(int correlationId, ByteBuffer frame) {
+        return encode(correlationId).equals(frame);
+    }
+
+    ByteBuffer encode(int correlationId) {
+        return ByteBuffer.wrap(Catalog.FRAMES.encodeRequest(header(correlationId), request()));
+    }
+
+    public RequestHeader header(int correlationId) {
+        return new RequestHeader(apiKey, version, correlationId, CLIENT_ID);
+    }
+
     /** Returns a request that names no topic or feature. */
     public Object request() {
-        return apiKey == ApiKeys.METADATA
-                ? new MetadataRequestBuilder().topics(List.of()).build()
-                : new UpdateFeaturesRequestBuilder().validateOnly(version > 0).build();
+        return switch (apiKey) {
+            case ApiKeys.METADATA ->
+                new MetadataRequestBuilder().topics(List.of()).build();
+            case ApiKeys.UPDATE_FEATURES ->
+                new UpdateFeaturesRequestBuilder().validateOnly(version > 0).build();
+            default -> new ApiVersionsRequestBuilder().build();
+        };
     }
 
-    /** Returns whether a response shows that the request was served. Some listeners reject it with an error response. */
-    public boolean isServed(Object response) {
-        if (response instanceof MetadataResponse metadata) {
-            return version >= METADATA_WITH_ERROR_CODE
-                    ? metadata.errorCode() == KafkaError.NONE.code()
-                    : !metadata.brokers().isEmpty();
-        }
+    /** Returns whether a response frame shows that the request was served. */
+    public boolean isServedIn(ByteBuffer frame) {
+        ResponseKind kind = ResponseKind.of(Catalog.REGISTRY, apiKey, version, frame);
         // A client without the ACL gets an authorization error, which only follows authentication.
-        int error = ((UpdateFeaturesResponse) response).errorCode();
-        return error != KafkaError.SASL_AUTHENTICATION_FAILED.code() && error != KafkaError.ILLEGAL_SASL_STATE.code();
-    }
-
-    /** Returns whether a response frame shows that the request was served; a malformed one does not. */
-    boolean isServedIn(ByteBuffer frame) {
-        try {
-            return isServed(Catalog.FRAMES
-                    .decodeResponse(frame.duplicate(), apiKey, version)
-                    .body());
-        } catch (KafkaCodecException e) {
-            return false;
-        }
+        return kind == ResponseKind.SUCCESS || (kind == ResponseKind.OTHER_ERROR && apiKey == ApiKeys.UPDATE_FEATURES);
     }
 }

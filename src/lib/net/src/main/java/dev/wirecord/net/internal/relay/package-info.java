@@ -1,4 +1,4 @@
-/** What the proxy and the relay of wirecord-netty find out about a broker's SASL. */
+/** What filter chains, the proxy and the relay of wirecord-netty find out about SASL on a broker. */
 @NullMarked
 package dev.wirecord.net.internal.relay;
 

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the evidence of a connection and the lifetime of a probe's result, with a manual clock. */
+/** Tests the lifetime of a probe's result, with a manual clock. */
 class SaslDetectorTest implements SaslProbe.Broker {
 
     private static final ByteBuffer OFFER = frame(
@@ -49,7 +49,6 @@ class SaslDetectorTest implements SaslProbe.Broker {
         probes.get(0).complete(WITHOUT_SASL);
 
         assertTrue(connection.isSaslProbablyDisabled());
-        assertFalse(connection.isSaslDisabled());
     }
 
     @Test
@@ -94,25 +93,23 @@ class SaslDetectorTest implements SaslProbe.Broker {
         SaslDetector idle = connect();
         probes.get(0).complete(WITHOUT_SASL);
 
-        assertFalse(handshake(KafkaError.ILLEGAL_SASL_STATE).isSaslProbablyDisabled());
+        handshake(KafkaError.ILLEGAL_SASL_STATE);
         assertTrue(idle.isSaslProbablyDisabled());
         handshake(KafkaError.NONE);
         assertFalse(idle.isSaslProbablyDisabled());
     }
 
     @Test
-    void onlyAServedRequestProvesThatSaslIsDisabled() {
-        SaslDetector served = exchange(ApiKeys.METADATA, 13, metadata(KafkaError.NONE));
-        SaslDetector rejected = exchange(ApiKeys.METADATA, 13, metadata(KafkaError.SASL_AUTHENTICATION_FAILED));
-        SaslDetector withoutBrokers = exchange(ApiKeys.METADATA, 12, frame(12, new MetadataResponseBuilder().build()));
-        SaslDetector unknown = exchange(ApiKeys.PRODUCE, 12, ByteBuffer.allocate(8));
+    void aResponseToTheClientIsNoResultOfAProbe() {
+        assertFalse(exchange(ApiKeys.PRODUCE, 12, ByteBuffer.allocate(8)).isSaslProbablyDisabled());
+    }
 
-        assertTrue(served.isSaslDisabled());
-        assertFalse(unknown.isSaslDisabled());
-        assertTrue(unknown.isSaslProbablyDisabled());
-        probes.get(0).complete(WITHOUT_SASL);
-        assertFalse(rejected.isSaslProbablyDisabled());
-        assertFalse(withoutBrokers.isSaslProbablyDisabled());
+    @Test
+    void anErrorResponseToTheProbeIsNoResult() {
+        SaslDetector connection = connect();
+        probes.get(0).complete(List.of(OFFER, OFFER, metadata(KafkaError.SASL_AUTHENTICATION_FAILED)));
+
+        assertFalse(connection.isSaslProbablyDisabled());
     }
 
     private SaslDetector connect() {
@@ -130,8 +127,8 @@ class SaslDetectorTest implements SaslProbe.Broker {
         return connection;
     }
 
-    private SaslDetector handshake(KafkaError error) {
-        return exchange(
+    private void handshake(KafkaError error) {
+        exchange(
                 ApiKeys.SASL_HANDSHAKE,
                 1,
                 frame(
