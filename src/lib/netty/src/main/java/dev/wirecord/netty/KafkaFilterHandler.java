@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * channelReadComplete}, and write one response frame for each request, in order, except for Produce with {@code acks=0}.
  *
  * <p><b>A service</b> needs no next handler. If no later handler overrides {@code channelRead}, this one responds to ApiVersions
- * with the APIs of {@link dev.wirecord.net.filter.Filter#serve}, and closes the channel at a request that no filter responds to.
- * An {@code EmbeddedChannel} still keeps all requests for {@code readInbound}.
+ * with the APIs of {@link dev.wirecord.net.filter.Filter#serve}, and closes the channel at a request that no filter responds to,
+ * except for a gateway's session check. An {@code EmbeddedChannel} still keeps all requests for {@code readInbound}.
  *
  * <p><b>Responses</b> pass through the filters and leave in request order. The future of a write completes when the filters
  * have been given the frame, which may never reach the client. From then on this handler owns the buffer.
