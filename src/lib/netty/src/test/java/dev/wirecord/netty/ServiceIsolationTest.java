@@ -171,6 +171,34 @@ class ServiceIsolationTest extends SocketFixture {
         }
     }
 
+    /** Six responses of 7 MB and the body of the last one leave less than twice their size of the heap. */
+    @Test
+    @Tag("slow")
+    void largeResponsesThatFitTheHeapAreSent(@TempDir Path directory) throws Exception {
+        Process process = startWithSmallHeap("G1", directory.resolve("log"));
+        try {
+            String address = process.inputReader(StandardCharsets.UTF_8).readLine();
+            try (KafkaConnection client = open(address);
+                    KafkaConnection other = open(address)) {
+                List<Future<ReportResponse>> calls = new ArrayList<>(List.of(send(client, Step.STICK, 0, 0)));
+                for (int i = 0; i < 6; i++) {
+                    calls.add(send(client, Step.QUEUE, 0, 7_000_000));
+                }
+                await(
+                        "all handlers",
+                        () -> send(other, Step.RESPOND, 0, 0).join().started() == 6);
+                get(send(other, Step.RUN, 0, 0));
+                get(send(other, Step.RELEASE, 0, 0));
+
+                for (Future<ReportResponse> call : calls) {
+                    assertEquals(KafkaError.NONE, get(call).error());
+                }
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
     private static Process startWithSmallHeap(String collector, Path log) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -18,6 +18,9 @@ final class HeapGuard {
     /** Below this total, responses are not what fills the heap. */
     static final long MIN_RESPONSE_BYTES = MAX_HEAP_BYTES / 16;
 
+    /** The heap that stays free for the handlers that are still running. */
+    private static final long RESERVE_BYTES = MAX_HEAP_BYTES / 16;
+
     /** Small enough to need no contiguous free space. */
     private static final int CHUNK_BYTES = 32 << 10;
 
@@ -35,17 +38,15 @@ final class HeapGuard {
      * @param hasBacklog false lets the response use a part of the reserve
      */
     synchronized boolean canKeep(int size, long heldBytes, boolean hasBacklog) {
-        // A response takes a multiple of its size while it is built and encoded.
-        long reserveBytes = Math.min(Math.max(MAX_HEAP_BYTES / 16, 3L * size), MAX_HEAP_BYTES / 4);
         if (System.nanoTime() - limitEnd >= 0) {
-            long missing = freeBytes() >= 2 * reserveBytes ? 0 : fillReserve(reserveBytes);
+            long missing = freeBytes() >= 2 * RESERVE_BYTES ? 0 : fillReserve();
             if (missing == 0) {
                 return true;
             }
             limitBytes = heldBytes - missing;
             limitEnd = System.nanoTime() + LIMIT_NANOS;
         }
-        return heldBytes + size <= limitBytes + (hasBacklog ? 0 : reserveBytes / 2);
+        return heldBytes + size <= limitBytes + (hasBacklog ? 0 : RESERVE_BYTES / 2);
     }
 
     private static long freeBytes() {
@@ -53,16 +54,16 @@ final class HeapGuard {
         return MAX_HEAP_BYTES - runtime.totalMemory() + runtime.freeMemory();
     }
 
-    /** Grows the reserve, and returns how many of the bytes the heap could not provide. */
-    private long fillReserve(long bytes) {
+    /** Grows the reserve, and returns how many of its bytes the heap could not provide. */
+    private long fillReserve() {
         if (reserve.get() == null) {
             // The JVM also clears references that have not been used for a while, so that proves nothing yet.
             // The list never grows, because it is strongly reachable while it does.
-            reserve = new SoftReference<>(new ArrayList<>((int) (MAX_HEAP_BYTES / 4 / CHUNK_BYTES) + 1));
+            reserve = new SoftReference<>(new ArrayList<>((int) (RESERVE_BYTES / CHUNK_BYTES) + 1));
         }
-        long missing = bytes;
+        long missing = RESERVE_BYTES;
         for (long size = reserveSize(); size >= 0; size = reserveSize()) {
-            missing = bytes - size;
+            missing = RESERVE_BYTES - size;
             if (missing <= 0) {
                 return 0;
             }
