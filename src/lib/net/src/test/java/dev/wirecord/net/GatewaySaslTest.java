@@ -203,6 +203,26 @@ class GatewaySaslTest {
     }
 
     @Test
+    @Tag("slow")
+    void discoveryRetriesARejectedPasswordOnlyAfterItsLongestBackoff() throws Exception {
+        List<Long> attempts = new CopyOnWriteArrayList<>();
+        SaslLogin outdated = host -> {
+            attempts.add(System.nanoTime());
+            return SaslLogin.plain("gateway", "outdated").newClient(host);
+        };
+        try (MockBroker kafka = MockBroker.builder().sasl(GATEWAYS).start();
+                KafkaProxy proxy = KafkaProxy.builder(kafka.address())
+                        .address(new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.choose()))
+                        .clusterSasl(outdated)
+                        .start()) {
+            Await.until("a second attempt of " + proxy.address(), () -> attempts.size() > 1);
+
+            Duration backoff = Duration.ofNanos(attempts.get(1) - attempts.get(0));
+            assertTrue(backoff.toSeconds() >= 5, backoff::toString);
+        }
+    }
+
+    @Test
     void eachClientCanHaveItsOwnUpstreamLoginAndCallbacksMayBlock() throws Exception {
         CompletableFuture<String> vault = new CompletableFuture<>();
         SaslUsers users = SaslUsers.fromPasswords(user -> Optional.of(vault.join()));

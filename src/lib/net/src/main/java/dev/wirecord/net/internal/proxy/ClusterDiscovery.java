@@ -34,6 +34,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
+import javax.security.sasl.AuthenticationException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +104,10 @@ final class ClusterDiscovery {
                 }
                 return;
             } catch (IOException | UncheckedIOException | KafkaCodecException e) {
+                if (e instanceof AuthenticationException) {
+                    // Rapid retries of rejected credentials can lock the account.
+                    backoffNanos = MAX_BACKOFF.toNanos();
+                }
                 // A broker that shuts down also closes the connection, but does not accept the next one.
                 if (rejections > 1) {
                     LOG.log(
