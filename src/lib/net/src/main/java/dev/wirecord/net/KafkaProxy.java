@@ -142,7 +142,8 @@ public final class KafkaProxy implements ScriptedBroker {
      * <p>A client that keeps sending is served for half of the timeout.
      *
      * <p>After the last response it waits for the clients to close their side, or to be silent for one second. On Linux it also
-     * waits until they have received all responses.
+     * waits until they have received all responses. It does not wait for unread Fetch responses, because a consumer fetches
+     * again.
      *
      * @return false if responses were still due or undelivered at the timeout, a client was still calling, or the thread was
      *     interrupted

@@ -1,5 +1,6 @@
 package dev.wirecord.netty;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -11,11 +12,23 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.frame.Frames;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.kafka.FetchRequest;
+import dev.wirecord.kafka.FetchRequestBuilder;
+import dev.wirecord.kafka.FetchResponseBuilder;
+import dev.wirecord.kafka.ShareFetchRequest;
+import dev.wirecord.kafka.ShareFetchRequestBuilder;
+import dev.wirecord.kafka.ShareFetchResponseBuilder;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaServer;
 import dev.wirecord.net.KafkaServerBuilder;
 import dev.wirecord.net.filter.Filter;
+import dev.wirecord.type.TaggedField;
+import dev.wirecord.type.TaggedFields;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -24,11 +37,14 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,12 +55,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@link KafkaServer#closeGracefully} does after its last write. */
 class GracefulCloseTest extends SocketFixture {
 
     private static final Duration LONG = Duration.ofSeconds(8 * TIMEOUT_SECONDS);
+    private static final Frames FRAMES = new Frames(CodecRegistry.load());
     private static final byte[] CLOSE_NOTICE = HexFormat.of().parseHex("ff5743");
 
     @KafkaMessage(apiKey = 10_041, type = MessageType.REQUEST, versions = "0")
@@ -77,13 +95,18 @@ class GracefulCloseTest extends SocketFixture {
                 .array();
     }
 
-    /** Connects with a small receive buffer, and returns once the server has written a response that nobody reads. */
-    private Socket withUnreadResponse(KafkaServer server, int size) throws IOException, InterruptedException {
-        gate.complete(true);
+    private Socket connect(KafkaServer server) throws IOException {
         Socket client = new Socket();
         client.setReceiveBufferSize(4096);
         client.setSoTimeout(TIMEOUT_SECONDS * 1000);
         client.connect(socketAddress(server.address()));
+        return client;
+    }
+
+    /** Connects with a small receive buffer, and returns once the server has written a response that nobody reads. */
+    private Socket withUnreadResponse(KafkaServer server, int size) throws IOException, InterruptedException {
+        gate.complete(true);
+        Socket client = connect(server);
         client.getOutputStream().write(request(size));
         await("the response", () -> written.get() == 1);
         return client;
@@ -135,7 +158,85 @@ class GracefulCloseTest extends SocketFixture {
         try (KafkaServer server = serve(KafkaServer.service()).start();
                 Socket client = withUnreadResponse(server, 30_000)) {
             assertFalse(server.closeGracefully(Duration.ofMillis(700)));
-            assertTrue(client.isConnected());
+
+            // Nothing has reset the connection, so the operating system still delivers the response.
+            assertEquals(
+                    12 + 30_000 + CLOSE_NOTICE.length, client.getInputStream().readAllBytes().length);
+        }
+    }
+
+    /** The smaller response fits into the send buffer, and the larger one blocks the write. */
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(ints = {30_000, 20_000_000})
+    void anUnreadFetchResponseDoesNotDelayTheClose(int size) throws Exception {
+        try (KafkaServer server = serveFetches(size).start();
+                Socket client = connect(server)) {
+            client.getOutputStream().write(fetch());
+            await("the response", () -> hasInput(client));
+
+            assertTrue(pool.submit(() -> server.closeGracefully(LONG)).get(TIMEOUT_SECONDS, SECONDS));
+
+            // The close notice must not follow a truncated response, because that request was handled.
+            byte[] received = client.getInputStream().readAllBytes();
+            boolean isComplete = received.length > ByteBuffer.wrap(received).getInt() + 4;
+            byte[] end = Arrays.copyOfRange(received, received.length - CLOSE_NOTICE.length, received.length);
+            assertEquals(isComplete, Arrays.equals(CLOSE_NOTICE, end));
+        }
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"ShareFetch, 30000", "Read Fetch, 30000", "Fetch Read, 30000", "Read Fetch, 20000000"})
+    void anyOtherUnreadResponseDelaysTheClose(String apis, int fetchSize) throws Exception {
+        assumeTrue(OS.LINUX.isCurrentOs(), "only Linux reports undelivered data");
+        try (KafkaServer server = serveFetches(fetchSize).start();
+                Socket client = connect(server)) {
+            ByteArrayOutputStream requests = new ByteArrayOutputStream();
+            for (String api : apis.split(" ", -1)) {
+                requests.write(api.equals("Read") ? request(30_000) : api.equals("Fetch") ? fetch() : shareFetch());
+            }
+            requests.writeTo(client.getOutputStream());
+            await("the handlers", () -> started.get() == apis.split(" ", -1).length);
+            gate.complete(true);
+            await("a response", () -> hasInput(client));
+
+            assertFalse(server.closeGracefully(Duration.ofMillis(1500)));
+        }
+    }
+
+    private KafkaServerBuilder serveFetches(int size) {
+        TaggedFields padding = TaggedFields.of(new TaggedField(99, ByteBuffer.allocate(size)));
+        return serve(KafkaServer.service())
+                .filter(Filter.serve(FetchRequest.class, (request, context) -> {
+                    started.incrementAndGet();
+                    return completedFuture(new FetchResponseBuilder()
+                            .unknownTaggedFields(padding)
+                            .build());
+                }))
+                .filter(Filter.serve(ShareFetchRequest.class, (request, context) -> {
+                    started.incrementAndGet();
+                    return completedFuture(new ShareFetchResponseBuilder()
+                            .unknownTaggedFields(padding)
+                            .build());
+                }));
+    }
+
+    private static byte[] fetch() {
+        return FRAMES.encodeRequest(
+                new RequestHeader(ApiKeys.FETCH, 12, 8, "consumer"), new FetchRequestBuilder().build());
+    }
+
+    private static byte[] shareFetch() {
+        return FRAMES.encodeRequest(
+                new RequestHeader(ApiKeys.SHARE_FETCH, 1, 9, "consumer"), new ShareFetchRequestBuilder().build());
+    }
+
+    private static boolean hasInput(Socket client) {
+        try {
+            return client.getInputStream().available() > 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

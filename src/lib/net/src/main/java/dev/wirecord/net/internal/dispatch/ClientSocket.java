@@ -9,6 +9,7 @@ import dev.wirecord.net.internal.limits.ResponseSizes;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.FrameInput;
+import dev.wirecord.net.internal.transport.SendQueues;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -313,7 +314,8 @@ public final class ClientSocket {
     }
 
     /**
-     * Takes one step of a graceful close, and returns true once all responses are sent and the output is closed.
+     * Takes one step of a graceful close, and returns true once all responses are sent and the output is closed, or only Fetch
+     * responses wait for the client to read.
      *
      * @param readsBacklog whether the requests that wait in the socket are still handled. A service never handles them,
      *     because its clients learn that they can repeat them
@@ -328,7 +330,12 @@ public final class ClientSocket {
         if (queue.discardIfFinished()) {
             endOutput();
         }
-        return queue.isDiscarding();
+        // The output stays open behind unsent Fetch responses, because a close notice would report them as not handled.
+        return queue.isDiscarding() || queue.isSendingOnly(responder::isRefetched);
+    }
+
+    boolean hasUndeliveredResponses(SendQueues queues) {
+        return responder.hasUndeliveredResponses(queues);
     }
 
     private void endOutput() {

@@ -92,6 +92,6 @@ public final class OpenConnections {
 
     private boolean hasUndeliveredResponses() {
         SendQueues queues = SendQueues.read();
-        return sockets.stream().anyMatch(socket -> socket.transport().hasUndeliveredResponses(queues));
+        return sockets.stream().anyMatch(socket -> socket.hasUndeliveredResponses(queues));
     }
 }

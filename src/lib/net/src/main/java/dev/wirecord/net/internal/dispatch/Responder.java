@@ -7,7 +7,9 @@ import static dev.wirecord.net.filter.RequestMetrics.Outcome.RESPONDED;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.transport.CloseNotice;
+import dev.wirecord.net.internal.transport.SendQueues;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,6 +31,9 @@ final class Responder {
     private final List<Thread> ownThreads = new CopyOnWriteArrayList<>();
 
     private volatile boolean hasPipelinedRequests;
+
+    /** The position in the output after the last response that is not {@linkplain #isRefetched refetched}. */
+    private volatile long requiredBytes;
 
     /**
      * Creates a responder.
@@ -133,6 +138,9 @@ final class Responder {
                 transport.abort(e);
             } finally {
                 writing.end();
+                if (!batch.stream().map(ResponseQueue.Ready::request).allMatch(this::isRefetched)) {
+                    requiredBytes = transport.writtenBytes();
+                }
                 batch.forEach(ready -> dispatcher.finish(ready.request()));
                 queue.removeSent();
             }
@@ -166,6 +174,16 @@ final class Responder {
 
     private static ByteBuffer frame(ResponseQueue.Ready ready) {
         return ((PipelineResponse.Frame) ready.response()).bytes();
+    }
+
+    /** Returns whether a client loses nothing without the response. That is false for ShareFetch, which acquires records. */
+    boolean isRefetched(PipelineRequest request) {
+        return request.id().apiKey() == ApiKeys.FETCH && !Catalog.isCustom(dispatcher.registry(), ApiKeys.FETCH);
+    }
+
+    /** Returns whether the client has yet to receive a written response other than a Fetch response. */
+    boolean hasUndeliveredResponses(SendQueues queues) {
+        return transport.hasUndelivered(requiredBytes, queues);
     }
 
     /** Half-closes the connection after the last response, with a service's {@link CloseNotice} and TLS's close_notify. It can block. */

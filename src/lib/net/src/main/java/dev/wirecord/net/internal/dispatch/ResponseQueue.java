@@ -249,6 +249,11 @@ final class ResponseQueue {
         return isFinished;
     }
 
+    /** Returns whether calls are {@linkplain #rejectCalls rejected}, a response is being written, and all due requests match. */
+    synchronized boolean isSendingOnly(Predicate<PipelineRequest> matches) {
+        return isFinishing && !sending.isEmpty() && due.keySet().stream().allMatch(matches);
+    }
+
     synchronized boolean isDiscarding() {
         return isDiscarding;
     }

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The streams of a socket, which report their activity and limit the size of each system call.
@@ -25,6 +26,9 @@ final class SocketStreams {
     final Activity activity = new Activity();
     final InputStream in;
     final OutputStream out;
+
+    /** Counts before encryption, and omits a system call that is in progress. */
+    final AtomicLong writtenBytes = new AtomicLong();
 
     SocketStreams(Socket socket) throws IOException {
         in = new Input(socket.getInputStream());
@@ -72,6 +76,7 @@ final class SocketStreams {
                     activity.setWriting(true);
                     this.out.write(bytes, offset + written, count);
                     written += count;
+                    writtenBytes.addAndGet(count);
                 }
             } finally {
                 activity.setWriting(false);

@@ -22,10 +22,10 @@ public final class Transport {
     private static final Logger LOG = System.getLogger(Transport.class.getName());
     private static final int LINGER_MS = 1000;
 
-    /** What follows the last response in the send queue: the {@link CloseNotice} and the FIN. */
-    private static final int TRAILER_BYTES = CloseNotice.bytes().remaining() + 1;
+    /** What ending the output adds to the send queue: the FIN. */
+    private static final int TRAILER_BYTES = 1;
 
-    /** The same with TLS, where the notice and the close_notify each take a record of at most 85 bytes. */
+    /** The same with TLS, where the {@link CloseNotice} and the close_notify each take a record of at most 85 bytes. */
     private static final int TLS_TRAILER_BYTES = 2 * 85 + 1;
 
     private final Socket socket;
@@ -116,9 +116,18 @@ public final class Transport {
         return hasUnreadInput() || activity().idleTime().compareTo(idleTime) < 0;
     }
 
-    /** Returns whether the peer has yet to receive responses, after the output was ended. Never blocks. */
-    public boolean hasUndeliveredResponses(SendQueues queues) {
-        return queues.size(socket) > (inner instanceof SSLSocket ? TLS_TRAILER_BYTES : TRAILER_BYTES);
+    /** Returns how many bytes have been written, before encryption. */
+    public long writtenBytes() {
+        return streams.writtenBytes.get();
+    }
+
+    /**
+     * Returns whether the peer may have received fewer than the given number of {@linkplain #writtenBytes written bytes}. Never
+     * blocks.
+     */
+    public boolean hasUndelivered(long bytes, SendQueues queues) {
+        int trailer = !socket.isOutputShutdown() ? 0 : inner instanceof SSLSocket ? TLS_TRAILER_BYTES : TRAILER_BYTES;
+        return bytes > 0 && queues.size(socket) > writtenBytes() - bytes + trailer;
     }
 
     /** Makes reads return the end of the stream, if everything that arrived has been read and nothing has moved for a while. */
