@@ -19,14 +19,24 @@ final class CompanionClasses {
 
     private CompanionClasses() {}
 
+    /** Returns whether Wirecord generates the companion of a record although a class already has its name. */
+    static boolean isReplaced(TypeElement existing, String record, CompiledTypes compiled, ClassOutput output) {
+        if (compiled.has(existing)) {
+            // Our own output among the sources may be stale. Writing it again reports the conflict.
+            return isMarkedGenerated(existing);
+        }
+        // An unrelated class of a dependency is shadowed, like any class with the name of a compiled one.
+        return hasGeneratedShape(existing) || (!output.has(existing) && !refersTo(existing, record));
+    }
+
     /** Returns whether a source has our {@code @Generated}. */
-    static boolean isMarkedGenerated(TypeElement type) {
+    private static boolean isMarkedGenerated(TypeElement type) {
         Generated generated = type.getAnnotation(Generated.class);
         return generated != null && List.of(generated.value()).contains(CodecProcessor.class.getName());
     }
 
     /** Returns whether a class has the members of a generated one. Class files do not retain {@code @Generated}. */
-    static boolean hasGeneratedShape(TypeElement type) {
+    private static boolean hasGeneratedShape(TypeElement type) {
         return type.getModifiers().containsAll(Set.of(Modifier.PUBLIC, Modifier.FINAL))
                 && (isIndex(type) || (type.getInterfaces().isEmpty() && isBuilder(type)));
     }
@@ -38,12 +48,12 @@ final class CompanionClasses {
     }
 
     /** Returns whether the superclass or a member's signature names the record. */
-    static boolean refersTo(TypeElement type, TypeElement record) {
+    private static boolean refersTo(TypeElement type, String record) {
         return Stream.concat(
                         Stream.of(type.getSuperclass()),
                         type.getEnclosedElements().stream().map(Element::asType))
                 .flatMap(signature -> Arrays.stream(signature.toString().split("[\\s()<>,\\[\\]]", -1)))
-                .anyMatch(record.getQualifiedName()::contentEquals);
+                .anyMatch(record::equals);
     }
 
     /** Compares setters with the builder's own fields, because the record may have changed since. */

@@ -7,10 +7,10 @@ import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.emit.BuilderEmitter;
 import dev.wirecord.processor.emit.IndexEmitter;
 import dev.wirecord.processor.emit.ReleasedMembersEmitter;
+import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -87,7 +87,12 @@ final class CompanionWriter {
         ClassName builder = struct.generatedName("Builder");
         if (shouldWrite(builder, record) && canCallAdapters(struct, record)) {
             withBuilder.add(struct.className().canonicalName());
-            writer.write(builder, suppressions.add(BuilderEmitter.emit(struct, parts(struct)), named(struct)), record);
+            writer.write(
+                    builder,
+                    suppressions.add(
+                            BuilderEmitter.emit(struct, parts(struct), FieldModel::javaType),
+                            BuilderEmitter.named(struct)),
+                    record);
         }
         ClassName index = struct.generatedName("Index");
         List<List<String>> keys = keys(struct, record);
@@ -135,13 +140,7 @@ final class CompanionWriter {
                 && !StaleCodecs.find(environment, compiled, output).contains(record.toString())) {
             return false;
         }
-        if (compiled.has(existing)) {
-            // Our own output among the sources may be stale. Writing it again reports the conflict.
-            return CompanionClasses.isMarkedGenerated(existing);
-        }
-        // An unrelated class of a dependency is shadowed, like any class with the name of a compiled one.
-        return CompanionClasses.hasGeneratedShape(existing)
-                || (!output.has(existing) && !CompanionClasses.refersTo(existing, record));
+        return CompanionClasses.isReplaced(existing, record.toString(), compiled, output);
     }
 
     /** Returns the records inside a message whose builders the message's builder can return. */
@@ -151,19 +150,10 @@ final class CompanionWriter {
         }
         RecordBuilders builders = new RecordBuilders(environment, withBuilder);
         Set<ClassName> distinct = new HashSet<>(Set.of(struct.className()));
-        return named(struct).stream()
+        return BuilderEmitter.named(struct).stream()
                 .filter(part -> distinct.add(part.className()))
                 .filter(part -> builders.has(part, struct.className().packageName()))
                 .toList();
-    }
-
-    /** Returns the records that a builder names: those that the constructor takes, and those in their defaults. */
-    private static Set<StructModel> named(StructModel struct) {
-        Set<StructModel> named = new LinkedHashSet<>(Set.of(struct));
-        struct.fields().stream()
-                .filter(field -> field.struct() != null)
-                .forEach(field -> named.addAll(named(field.struct())));
-        return named;
     }
 
     private TypeElement record(StructModel struct) {

@@ -32,6 +32,7 @@ import javax.lang.model.element.PackageElement;
 final class SchemaPackage {
 
     private final PackageElement element;
+    private final boolean keepsBuilderMethods;
     private final Diagnostics diagnostics = new Diagnostics();
     private final List<MessageDeclaration> messages = new ArrayList<>();
     private final List<MessageDeclaration> fromFolders = new ArrayList<>();
@@ -44,7 +45,9 @@ final class SchemaPackage {
      */
     SchemaPackage(PackageElement element, ProcessingEnvironment environment, Map<String, MessageDeclaration> apis) {
         this.element = element;
-        SchemaSources sources = new SchemaSources(AnnotationReader.of(element, KafkaSchemas.class), environment);
+        AnnotationReader annotation = AnnotationReader.of(element, KafkaSchemas.class);
+        keepsBuilderMethods = annotation.flag("keepBuilderMethods").value();
+        SchemaSources sources = new SchemaSources(annotation, environment);
         List<ImportedMessage> released = readReleases(sources);
         read(sources.current(diagnostics), sources.anchor(), diagnostics).forEach((file, message) -> {
             messages.add(message);
@@ -68,7 +71,7 @@ final class SchemaPackage {
                     List.copyOf(read(sources.released(release, earlier), sources.anchor(), earlier)
                             .values());
             if (earlier.isClean() && diagnostics.isClean()) {
-                released = ReleasedMessages.upgrade(released, read, earlier);
+                released = ReleasedMessages.upgrade(released, read, keepsBuilderMethods, earlier);
             }
             diagnostics.addErrors(earlier);
         }
@@ -95,7 +98,7 @@ final class SchemaPackage {
 
     /** Replaces the messages with ones that keep the Java API of the earlier releases. */
     private void keep(List<ImportedMessage> released) {
-        List<ImportedMessage> upgraded = ReleasedMessages.upgrade(released, messages, diagnostics);
+        List<ImportedMessage> upgraded = ReleasedMessages.upgrade(released, messages, keepsBuilderMethods, diagnostics);
         messages.clear();
         // Kept components can exceed a limit, such as the number of constructor parameters.
         Diagnostics kept = new Diagnostics();

@@ -5,9 +5,11 @@ import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Nullness;
 import dev.wirecord.processor.diagnostic.Reporter;
+import dev.wirecord.processor.emit.BuilderEmitter;
 import dev.wirecord.processor.emit.RecordEmitter;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.ReleasedMembers;
+import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.util.Comparator;
@@ -32,6 +34,8 @@ public final class SchemasProcessor extends AbstractProcessor {
     static final String RELEASED_OPTION = "wirecord.schemas.released";
 
     private final Reporter reporter = new Reporter();
+    private final CompiledTypes compiled = new CompiledTypes();
+    private ClassOutput output;
 
     /** For javac, which makes the instance itself. */
     public SchemasProcessor() {}
@@ -53,6 +57,7 @@ public final class SchemasProcessor extends AbstractProcessor {
 
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
+        compiled.add(round);
         Map<String, MessageDeclaration> apis = new HashMap<>();
         // In the order of their names, whatever that of the compiler is, so that problems are always the same.
         List<SchemaPackage> packages = round.getElementsAnnotatedWith(KafkaSchemas.class).stream()
@@ -76,12 +81,43 @@ public final class SchemasProcessor extends AbstractProcessor {
         Map<ClassName, ReleasedMembers> members = schemas.members();
         for (MessageModel message : messages) {
             MessageModel response = response(message.schema(), messages);
+            List<StructModel> withBuilder = message.isRetired()
+                    ? List.of()
+                    : message.structs().stream().filter(this::getsBuilder).toList();
             boolean isNullMarked = Nullness.isMarked(schemas.element());
             writer.write(
                     message.body().className(),
-                    RecordEmitter.emit(message, response, members, isNullMarked),
+                    RecordEmitter.emit(message, response, members, isNullMarked, withBuilder::contains),
                     schemas.element());
+            // In this round, because after an error there is no next one, and each record would refer to a missing
+            // class.
+            for (StructModel struct : withBuilder) {
+                List<StructModel> parts = struct.equals(message.body())
+                        ? BuilderEmitter.named(struct).stream()
+                                .skip(1)
+                                .filter(withBuilder::contains)
+                                .toList()
+                        : List.of();
+                writer.write(
+                        struct.generatedName("Builder"),
+                        BuilderEmitter.emit(struct, parts, field -> RecordEmitter.type(field, isNullMarked)),
+                        schemas.element());
+            }
         }
+    }
+
+    /** Returns whether the name of a record's builder is free, or belongs to a class that ours replaces. */
+    private boolean getsBuilder(StructModel struct) {
+        TypeElement existing = processingEnv
+                .getElementUtils()
+                .getTypeElement(struct.generatedName("Builder").canonicalName());
+        if (existing == null) {
+            return true;
+        }
+        if (output == null) {
+            output = new ClassOutput(processingEnv, SchemasProcessor.class);
+        }
+        return CompanionClasses.isReplaced(existing, struct.className().canonicalName(), compiled, output);
     }
 
     /** The message that answers a request, or null where there is none. */

@@ -20,6 +20,8 @@ public enum ReleaseProblem implements ProblemType {
             "The released component %s now holds the field %s, which has its place in the draft version %s. "
                     + "If that is a rename, remove `latestVersionUnstable` from the released copy of the request. "
                     + "If it is another field, set the `versions` of %s to \"none\" in the released copy, so that the component rejects values."),
+    RELEASED_METHOD_REPLACED("The new field %s replaces the released method %s(). "
+            + "To keep the method and give the component a suffix, set `@KafkaSchemas(keepBuilderMethods = true)`."),
     RELEASED_MESSAGE_REMOVED(
             "The released message %s was deleted or retired. It stays as it was released, unless `exclude` names its file.");
 
@@ -36,7 +38,10 @@ public enum ReleaseProblem implements ProblemType {
 
     @Override
     public Kind kind() {
-        return this == RELEASED_FIELD_REMOVED || this == RELEASED_DRAFT_RENAMED || this == RELEASED_MESSAGE_REMOVED
+        return this == RELEASED_FIELD_REMOVED
+                        || this == RELEASED_DRAFT_RENAMED
+                        || this == RELEASED_METHOD_REPLACED
+                        || this == RELEASED_MESSAGE_REMOVED
                 ? Kind.NOTE
                 : Kind.ERROR;
     }

@@ -13,7 +13,10 @@ import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
@@ -22,12 +25,14 @@ public final class BuilderEmitter {
 
     private final StructModel struct;
     private final Collection<StructModel> parts;
+    private final Function<FieldModel, TypeName> types;
     private final ClassName builder;
     private final BuilderDefaults defaults;
 
-    private BuilderEmitter(StructModel struct, Collection<StructModel> parts) {
+    private BuilderEmitter(StructModel struct, Collection<StructModel> parts, Function<FieldModel, TypeName> types) {
         this.struct = struct;
         this.parts = parts;
+        this.types = types;
         this.defaults = new BuilderDefaults(struct);
         this.builder = struct.generatedName("Builder");
     }
@@ -36,9 +41,20 @@ public final class BuilderEmitter {
      * The builder class of the record.
      *
      * @param parts records with builders of their own, which this one leads to
+     * @param types the type of each component
      */
-    public static TypeSpec.Builder emit(StructModel struct, Collection<StructModel> parts) {
-        return new BuilderEmitter(struct, parts).type();
+    public static TypeSpec.Builder emit(
+            StructModel struct, Collection<StructModel> parts, Function<FieldModel, TypeName> types) {
+        return new BuilderEmitter(struct, parts, types).type();
+    }
+
+    /** Returns the records that a builder names: its own first, those that it takes, and those in their defaults. */
+    public static Set<StructModel> named(StructModel struct) {
+        Set<StructModel> named = new LinkedHashSet<>(Set.of(struct));
+        struct.fields().stream()
+                .filter(field -> field.struct() != null)
+                .forEach(field -> named.addAll(named(field.struct())));
+        return named;
     }
 
     /** Returns the wrappers and adapters that the record's builder calls to create defaults. */
@@ -113,7 +129,7 @@ public final class BuilderEmitter {
     private TypeName typeOf(String component) {
         return component.equals(struct.taggedFields())
                 ? RuntimeNames.TAGGED_FIELDS
-                : struct.field(component).declared().javaType();
+                : types.apply(struct.field(component).declared());
     }
 
     private CodeBlock defaultOf(String component) {

@@ -26,6 +26,7 @@ import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import javax.lang.model.element.Modifier;
 
 /** Emits an annotated record, as a developer would write it, with a record in it for every struct. */
@@ -34,8 +35,14 @@ public final class RecordEmitter {
     private final MessageModel message;
     private final Map<ClassName, ReleasedMembers> released;
     private final boolean isNullMarked;
+    private final Predicate<StructModel> getsBuilder;
 
-    private RecordEmitter(MessageModel message, Map<ClassName, ReleasedMembers> released, boolean isNullMarked) {
+    private RecordEmitter(
+            MessageModel message,
+            Map<ClassName, ReleasedMembers> released,
+            boolean isNullMarked,
+            Predicate<StructModel> getsBuilder) {
+        this.getsBuilder = getsBuilder;
         this.released = released;
         this.message = message;
         this.isNullMarked = isNullMarked;
@@ -47,13 +54,15 @@ public final class RecordEmitter {
      * @param response for a request its response, or null when there is none
      * @param released the members that earlier releases gave its records
      * @param isNullMarked whether types have to say that they may be null
+     * @param getsBuilder whether Wirecord generates the builder of a record
      */
     public static TypeSpec.Builder emit(
             MessageModel message,
             MessageModel response,
             Map<ClassName, ReleasedMembers> released,
-            boolean isNullMarked) {
-        return new RecordEmitter(message, released, isNullMarked).type(response);
+            boolean isNullMarked,
+            Predicate<StructModel> getsBuilder) {
+        return new RecordEmitter(message, released, isNullMarked, getsBuilder).type(response);
     }
 
     private TypeSpec.Builder type(MessageModel response) {
@@ -107,6 +116,9 @@ public final class RecordEmitter {
                 .recordConstructor(components.build());
         ReleasedMembersEmitter.add(
                 record, struct, released.getOrDefault(struct.className(), ReleasedMembers.NONE), this::type);
+        if (getsBuilder.test(struct)) {
+            BuilderMethods.add(record, struct);
+        }
         RedactingToStringEmitter.add(record, struct, message.schema());
         return record;
     }
@@ -218,6 +230,11 @@ public final class RecordEmitter {
     }
 
     private TypeName type(FieldModel field) {
+        return type(field, isNullMarked);
+    }
+
+    /** Returns the type of an imported field's component. */
+    public static TypeName type(FieldModel field, boolean isNullMarked) {
         boolean saysNullable = isNullMarked && !field.schema().nullable().isNone();
         return saysNullable ? NullableTypes.nullable(field.javaType()) : field.javaType();
     }

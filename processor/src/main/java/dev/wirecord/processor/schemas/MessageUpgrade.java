@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Gives the current schema of one message the Java API of its previous release. */
 final class MessageUpgrade {
 
+    private static final Set<String> BUILDER_METHODS = Set.of("builder", "toBuilder");
+
     private final MessageDeclaration current;
+    private final boolean keepsBuilderMethods;
     private final Versions versions;
     private final ClassName message;
     private final Diagnostics diagnostics;
@@ -38,8 +41,10 @@ final class MessageUpgrade {
     private final Map<ClassName, StructDeclaration> added = new HashMap<>();
     private final Set<ClassName> open = new HashSet<>();
 
-    private MessageUpgrade(MessageDeclaration current, ClassName message, Diagnostics diagnostics) {
+    private MessageUpgrade(
+            MessageDeclaration current, ClassName message, boolean keepsBuilderMethods, Diagnostics diagnostics) {
         this.current = current;
+        this.keepsBuilderMethods = keepsBuilderMethods;
         this.versions = Versions.parse(current.versions().value());
         this.message = message;
         this.diagnostics = diagnostics;
@@ -50,15 +55,19 @@ final class MessageUpgrade {
 
     /** Returns a message that no release has, as the record of that name. */
     static ImportedMessage first(MessageDeclaration current, ClassName message, Diagnostics diagnostics) {
-        MessageUpgrade upgrade = new MessageUpgrade(current, message, diagnostics);
+        MessageUpgrade upgrade = new MessageUpgrade(current, message, /* keepsBuilderMethods= */ false, diagnostics);
         return upgrade.result(upgrade.newRecord(current.body(), message));
     }
 
     /** Returns the successor of a released message, which had the versions {@code draft} as drafts. */
     static ImportedMessage next(
-            ImportedMessage released, Versions draft, MessageDeclaration current, Diagnostics diagnostics) {
+            ImportedMessage released,
+            Versions draft,
+            MessageDeclaration current,
+            boolean keepsBuilderMethods,
+            Diagnostics diagnostics) {
         StructDeclaration body = released.declaration().body();
-        MessageUpgrade upgrade = new MessageUpgrade(current, body.className(), diagnostics);
+        MessageUpgrade upgrade = new MessageUpgrade(current, body.className(), keepsBuilderMethods, diagnostics);
         upgrade.members.putAll(released.members());
         StructMatcher.nested(body)
                 .forEach(struct ->
@@ -137,12 +146,37 @@ final class MessageUpgrade {
         }
         StructMatcher.Match match = matcher.ofReleased(released);
         StructDeclaration struct = match.current();
-        List<FieldDeclaration> components = fields(struct, match.fields(), ComponentOrder.names(released.components()));
+        List<FieldDeclaration> components = fields(struct, match.fields(), takenNames(match));
         addRemoved(match, components);
         components.addAll((struct.taggedFields().isEmpty() ? released : struct).taggedFields());
         known = declare(struct, name, schemaName(match), ComponentOrder.of(components, released, versions));
         kept.put(name, known);
         return known;
+    }
+
+    /** Returns the names that a new field must leave to the released record, and reports a method that one replaces. */
+    private List<String> takenNames(StructMatcher.Match match) {
+        List<String> taken =
+                new ArrayList<>(ComponentOrder.names(match.released().components()));
+        for (FieldDeclaration field : match.current().fields()) {
+            String component = field.component();
+            if (!BUILDER_METHODS.contains(component)
+                    || taken.contains(component)
+                    || match.fields().containsKey(component)) {
+                continue;
+            }
+            if (keepsBuilderMethods) {
+                taken.add(component);
+            } else {
+                // A library that was built before these methods existed may have released this component.
+                diagnostics.report(
+                        field.anchor(),
+                        ReleaseProblem.RELEASED_METHOD_REPLACED,
+                        field.name().value(),
+                        String.join(".", match.released().className().simpleNames()) + "." + component);
+            }
+        }
+        return taken;
     }
 
     /** Returns the struct's name for the first record that stands for it. Other records need names of their own. */

@@ -25,9 +25,13 @@ public final class ReleasedMessages {
      *
      * @param released the result for the previous release; empty for the first
      * @param current messages in which the checks found no problem
+     * @param keepsBuilderMethods whether a new field gets a suffix if it has the name of a builder method
      */
     public static List<ImportedMessage> upgrade(
-            List<ImportedMessage> released, List<MessageDeclaration> current, Diagnostics diagnostics) {
+            List<ImportedMessage> released,
+            List<MessageDeclaration> current,
+            boolean keepsBuilderMethods,
+            Diagnostics diagnostics) {
         Map<ClassName, ImportedMessage> unmatched = new LinkedHashMap<>();
         released.forEach(message -> unmatched.put(message.declaration().body().className(), message));
         Map<ClassName, ImportedMessage> matches = new HashMap<>();
@@ -56,7 +60,8 @@ public final class ReleasedMessages {
                 // A retired message has no codec and no builder, so it counts as deleted.
                 upgraded.add(deleted(old, diagnostics));
             } else {
-                upgraded.add(MessageUpgrade.next(old, draftOf(old.declaration(), released), message, diagnostics));
+                upgraded.add(MessageUpgrade.next(
+                        old, draftOf(old.declaration(), released), message, keepsBuilderMethods, diagnostics));
             }
         }
         unmatched.values().forEach(old -> upgraded.add(deleted(old, diagnostics)));

@@ -4,7 +4,6 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.HeartbeatRequest;
-import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
@@ -16,7 +15,7 @@ public final class Heartbeat {
     public static void main(String[] args) {
         Frames frames = new Frames(CodecRegistry.load());
         HeartbeatRequest request =
-                new HeartbeatRequestBuilder().groupId("orders").generationId(5).build();
+                HeartbeatRequest.builder().groupId("orders").generationId(5).build();
         byte[] bytes = frames.encodeRequest(new RequestHeader(12, 4, 1, "me"), request);
         System.out.println(HexFormat.of().formatHex(bytes));
         Object body = frames.decodeRequest(ByteBuffer.wrap(bytes)).body();

@@ -2,9 +2,7 @@ package org.example;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.kafka.FetchRequest;
-import dev.wirecord.kafka.FetchRequestBuilder;
 import dev.wirecord.kafka.ShareFetchRequest;
-import dev.wirecord.kafka.ShareFetchRequestBuilder;
 import dev.wirecord.net.filter.*;
 import java.util.concurrent.CompletionStage;
 
@@ -28,13 +26,13 @@ final class FetchSizeFilter implements Filter {
     private Request limit(Request request) {
         Object body = request.body();
         if (body instanceof FetchRequest fetch && fetch.maxBytes() > maxBytes) {
-            return request.withBody(FetchRequestBuilder.from(fetch)
+            return request.withBody(fetch.toBuilder()
                     .minBytes(Math.min(fetch.minBytes(), maxBytes))
                     .maxBytes(maxBytes)
                     .build());
         }
         if (body instanceof ShareFetchRequest fetch && fetch.maxBytes() > maxBytes) {
-            return request.withBody(ShareFetchRequestBuilder.from(fetch)
+            return request.withBody(fetch.toBuilder()
                     .minBytes(Math.min(fetch.minBytes(), maxBytes))
                     .maxBytes(maxBytes)
                     .build());

@@ -5,7 +5,6 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.HeartbeatRequest;
-import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.netty.KafkaFilterHandler;
 import dev.wirecord.netty.KafkaFrameDecoder;
@@ -40,6 +39,6 @@ public final class Main {
     }
 
     private static HeartbeatRequest heartbeat(String group) {
-        return new HeartbeatRequestBuilder().groupId(group).build();
+        return HeartbeatRequest.builder().groupId(group).build();
     }
 }

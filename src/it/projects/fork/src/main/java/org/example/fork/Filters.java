@@ -2,7 +2,7 @@ package org.example.fork;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.kafka.MetadataRequestBuilder;
+import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaProxy;
 import dev.wirecord.net.MockBroker;
@@ -72,7 +72,7 @@ final class Filters {
     private static UUID topicId(MockBroker kafka, CodecRegistry registry, String name) {
         try (KafkaConnection client =
                 KafkaConnection.to(kafka.address()).registry(registry).open()) {
-            return client.send(new MetadataRequestBuilder().topics(null).build()).join().topics().stream()
+            return client.send(MetadataRequest.builder().topics(null).build()).join().topics().stream()
                     .filter(topic -> name.equals(topic.name()))
                     .findFirst()
                     .orElseThrow()

@@ -3,7 +3,7 @@ package org.example.fork;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.KafkaCodecs;
-import dev.wirecord.kafka.MetadataRequestBuilder;
+import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaProxy;
 import dev.wirecord.net.MockBroker;
@@ -41,7 +41,7 @@ public final class Main {
                 }
                 System.out.println(
                         "ping: " + client.send(new PingRequest(41)).join().number());
-                int port = client.send(new MetadataRequestBuilder().build())
+                int port = client.send(MetadataRequest.builder().build())
                         .join()
                         .brokers()
                         .get(0)

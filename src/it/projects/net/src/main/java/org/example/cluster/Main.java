@@ -1,7 +1,7 @@
 package org.example.cluster;
 
-import dev.wirecord.kafka.ConsumerGroupHeartbeatRequestBuilder;
-import dev.wirecord.kafka.MetadataRequestBuilder;
+import dev.wirecord.kafka.ConsumerGroupHeartbeatRequest;
+import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.MockBroker;
@@ -25,7 +25,7 @@ public final class Main {
                         .open()) {
             kafka.topic("orders").create(3);
             MetadataResponse response = connection
-                    .send(new MetadataRequestBuilder().topics(null).build())
+                    .send(MetadataRequest.builder().topics(null).build())
                     .join();
             response.topics().stream()
                     .filter(topic -> !topic.isInternal())
@@ -34,7 +34,7 @@ public final class Main {
 
             String regex = "ord[ad-f]rs";
             connection
-                    .send(new ConsumerGroupHeartbeatRequestBuilder()
+                    .send(ConsumerGroupHeartbeatRequest.builder()
                             .groupId("shop")
                             .memberId("till")
                             .rebalanceTimeoutMs(1000)

@@ -3,7 +3,7 @@ package org.example.parcels;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
-import dev.wirecord.kafka.HeartbeatRequestBuilder;
+import dev.wirecord.kafka.HeartbeatRequest;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,7 +22,7 @@ public final class Main {
         byte[] own = frames.encodeRequest(new RequestHeader(1000, 0, 1, "me"), new FindParcelRequest("P1"));
         byte[] kafkas = frames.encodeRequest(
                 new RequestHeader(12, 4, 1, "me"),
-                new HeartbeatRequestBuilder().groupId("orders").generationId(5).build());
+                HeartbeatRequest.builder().groupId("orders").generationId(5).build());
         return HexFormat.of().formatHex(own) + "\n" + HexFormat.of().formatHex(kafkas);
     }
 }

@@ -17,16 +17,15 @@ public final class Main {
 
     public static void main(String[] args) {
         CodecRegistry registry = CodecRegistry.of(new KafkaCodecs()).with(new Codecs());
-        OpenGateRequest request = new OpenGateRequestBuilder()
-                .plates(List.of(
-                        new OpenGateRequest_PlateBuilder().number("B 17").build()))
+        OpenGateRequest request = OpenGateRequest.builder()
+                .plates(List.of(OpenGateRequest.Plate.builder().number("B 17").build()))
                 .lane(2)
                 .build();
         KafkaRequest<OpenGateResponse> typed = request;
         print(registry.codec(OpenGateRequest.class).at(1), (OpenGateRequest) typed);
         print(
                 registry.codec(OpenGateResponse.class).at(0),
-                new OpenGateResponseBuilder().opened(true).build());
+                OpenGateResponse.builder().opened(true).build());
         print(registry.codec(ConsumerProtocolAssignment.class).at(0), new ConsumerProtocolAssignmentBuilder().build());
 
         // The fork's, and one that is only in the catalog.
