@@ -55,9 +55,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link Filter#serve} with Kafka's own APIs. */
-class ServedKafkaApiTest extends ServiceFixture {
+class ServedKafkaApiTest extends KafkaApiFixture {
 
-    private static final Frames FRAMES = new Frames(CodecRegistry.of(new KafkaCodecs()));
     private static final MetadataResponse METADATA =
             new MetadataResponseBuilder().clusterId("served").build();
 
@@ -273,21 +272,6 @@ class ServedKafkaApiTest extends ServiceFixture {
         }
     }
 
-    private static ProduceRequestBuilder request(int acks) {
-        var partition = new ProduceRequest_PartitionProduceDataBuilder().build();
-        var topic = new ProduceRequest_TopicProduceDataBuilder().name("orders").partitionData(List.of(partition));
-        return new ProduceRequestBuilder().acks((short) acks).topicData(List.of(topic.build()));
-    }
-
-    private static ProduceResponse result(KafkaError error) {
-        var partition = new ProduceResponse_PartitionProduceResponseBuilder()
-                .errorCode(error.code())
-                .build();
-        var topic =
-                new ProduceResponse_TopicProduceResponseBuilder().name("orders").partitionResponses(List.of(partition));
-        return new ProduceResponseBuilder().responses(List.of(topic.build())).build();
-    }
-
     private static String advertised(InetSocketAddress server, int apiKey) throws IOException {
         try (Socket client = connect(server)) {
             return advertised(client, apiKey);
@@ -304,18 +288,4 @@ class ServedKafkaApiTest extends ServiceFixture {
                 .orElse("none");
     }
 
-    private static Object call(Socket client, int apiKey, int version, Object request) throws IOException {
-        send(client, apiKey, version, 1, request);
-        return receive(client, apiKey, version).body();
-    }
-
-    private static void send(Socket client, int apiKey, int version, int id, Object request) throws IOException {
-        client.getOutputStream().write(FRAMES.encodeRequest(new RequestHeader(apiKey, version, id, "test"), request));
-    }
-
-    private static ResponseFrame<?> receive(Socket client, int apiKey, int version) throws IOException {
-        DataInputStream in = new DataInputStream(client.getInputStream());
-        return FRAMES.withUnprefixedInput()
-                .decodeResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), apiKey, version);
-    }
 }

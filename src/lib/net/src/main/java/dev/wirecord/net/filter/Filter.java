@@ -95,7 +95,8 @@ public interface Filter {
      *
      * <ul>
      *   <li>A connection's next request waits for the handler's stage, even with {@linkplain FilterChain#withConcurrentHandlers
-     *       concurrent handlers}, so pipelined batches are stored in order.
+     *       concurrent handlers}, so pipelined batches are stored in order. A handler with a slow commit calls {@link
+     *       FilterContext#allowNextRequest}.
      *   <li>The response to Produce with {@code acks=0} is not sent. If it has an error, the connection closes, which makes the
      *       producer refresh its metadata.
      *   <li>A handler of Fetch or ShareFetch has the request's {@code maxWaitMs} in addition to the chain's timeout.

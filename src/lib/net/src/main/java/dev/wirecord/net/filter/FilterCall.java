@@ -80,7 +80,8 @@ public final class FilterCall {
     }
 
     /**
-     * Returns whether the request went to a {@linkplain FilterChain#withConcurrentHandlers concurrent handler} instead of
+     * Returns whether the request went to a {@linkplain FilterChain#withConcurrentHandlers concurrent handler}, or one that
+     * {@linkplain FilterContext#allowNextRequest allowed the next request}, instead of
      * upstream, so that a transport's limits on forwarded requests need not count it. Call it once {@link #forwarded} has completed.
      */
     public boolean isServedConcurrently() {
@@ -312,7 +313,14 @@ public final class FilterCall {
 
     /** Lets the client's next request start while a handler works on this one, if the chain allows that. */
     void handlerStarted() {
-        if (connection.hasConcurrentHandlers() && !forwarded.isDone() && splits.get() == 0) {
+        if (connection.hasConcurrentHandlers()) {
+            allowNextRequest();
+        }
+    }
+
+    /** Lets the client's next request start, unless later pieces of this one have yet to reach the handler. */
+    void allowNextRequest() {
+        if (!forwarded.isDone() && splits.get() == 0) {
             isServedConcurrently = true;
             forwarded.complete(null);
         }
@@ -444,7 +452,7 @@ public final class FilterCall {
         connection.watchdog().remove(this);
         ProduceOrder.Ticket produce = ticket;
         if (produce != null) {
-            produce.record(result, forwarded.isDone());
+            produce.record(result, forwarded.isDone(), isServedConcurrently);
         }
         response.complete(isLast ? result.thenDisconnect() : result);
         forwarded.complete(null);

@@ -161,8 +161,8 @@ public final class FilterChain {
      * in-flight requests. Handlers are still called in request order, and responses are still sent in that order, so a slow call
      * delays the responses behind it.
      *
-     * <p>The handlers of {@linkplain Filter#serve(Class, int, int, java.util.function.BiFunction) Kafka's APIs} always run one
-     * at a time, because producers rely on that.
+     * <p>The handlers of {@linkplain Filter#serve(Class, int, int, java.util.function.BiFunction) Kafka's APIs} still run one
+     * at a time, because producers rely on that, unless they call {@link FilterContext#allowNextRequest}.
      *
      * <p>A client that needs one call to take effect before the next must wait for its response. Served requests are not
      * handled one at a time even {@linkplain #withCustomApiLimits with limits}, so a connection can hold a response for each

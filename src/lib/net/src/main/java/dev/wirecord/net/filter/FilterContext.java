@@ -59,6 +59,27 @@ public interface FilterContext extends RequestContext {
     }
 
     /**
+     * Lets the connection's next request start before this handler's stage completes. Call it once the request has its place in
+     * the store's order, so that pipelined Produce requests can share one commit:
+     *
+     * <pre>{@code
+     * CompletionStage<ProduceResponse> committed = store.append(request);
+     * context.allowNextRequest();
+     * return committed;
+     * }</pre>
+     *
+     * <p>Responses are still sent in request order, and the transport's in-flight and memory limits apply. The call has no effect
+     * for an API whose response can be large, such as Fetch, Metadata or a custom API.
+     *
+     * <p>The chain still holds back the batches behind an idempotent producer's first one in a partition, and closes the
+     * connection if a batch would overtake one that has failed. It cannot recall the requests that the handler already has. Like
+     * a broker, the handler must therefore check sequence numbers, and fail the later batches of a partition if a commit fails.
+     *
+     * @throws IllegalStateException if the caller is not a handler of {@link Filter#serve}
+     */
+    default void allowNextRequest() {}
+
+    /**
      * Sends a request of the filter's own through the later filters, on the client's connection and with its client id. The
      * client never sees the response. A broker closes the connection if it does not support the version.
      *

@@ -216,10 +216,13 @@ final class ProduceOrder {
         /**
          * Learns from the response that the client gets. Call it before the client's next request can be handled, if this one
          * was not forwarded.
+         *
+         * @param isOverlapped whether a handler has allowed the next request. Its success counts like a broker's, and its
+         *     errors count like those of any handler
          */
-        void record(Response response, boolean isForwarded) {
+        void record(Response response, boolean isForwarded, boolean isOverlapped) {
             synchronized (ProduceOrder.this) {
-                if (!isForwarded) {
+                if (!isForwarded || isOverlapped) {
                     failInPart();
                 }
                 isRecorded = true;
@@ -233,14 +236,14 @@ final class ProduceOrder {
                 }
                 try {
                     ProduceWalk.forEachErrorCode(
-                            request, response, (partition, code) -> record(partition, code, isForwarded));
+                            request, response, (partition, code) -> record(partition, code, isForwarded, isOverlapped));
                 } catch (KafkaCodecException e) {
                     admitsNothing = true;
                 }
             }
         }
 
-        private void record(Partition partition, int errorCode, boolean isForwarded) {
+        private void record(Partition partition, int errorCode, boolean isForwarded, boolean isOverlapped) {
             Batch batch = awaited.get(partition);
             if (batch == null) {
                 admitsNothing |= isOversized && errorCode != KafkaError.NONE.code();
@@ -248,7 +251,7 @@ final class ProduceOrder {
                 if (isForwarded && batch.isIdempotent()) {
                     acknowledge(batch);
                 }
-            } else if (isFirst(batch) || (failsInPart && isRetriable(errorCode))) {
+            } else if (isFirst(batch) || (isOverlapped && batch.isIdempotent()) || (failsInPart && isRetriable(errorCode))) {
                 fail(batch, request.apiVersion());
             }
         }

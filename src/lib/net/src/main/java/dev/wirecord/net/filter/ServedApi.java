@@ -117,6 +117,9 @@ final class ServedApi<Q, R> implements Filter {
     }
 
     private CompletionStage<Response> serve(Request request, FilterContext context, Next next) {
+        if (context instanceof StepContext own) {
+            own.markHandler();
+        }
         if (isKafkaApi(request.codecs(), request.apiKey())) {
             if (Fetches.isFetch(request) && context instanceof StepContext own) {
                 own.call().extendTimeout(Fetches.maxWaitMs(request));

@@ -6,6 +6,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.internal.TopicNames;
 import dev.wirecord.net.internal.fetch.ShareSession;
+import dev.wirecord.net.internal.limits.ResponseSizes;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -28,6 +29,8 @@ final class StepContext implements FilterContext {
 
     /** Read once, because re-authentication can follow while the request is in flight. */
     private final Optional<String> principal;
+
+    private volatile boolean isHandler;
 
     StepContext(FilterStep step, Request request) {
         this.step = step;
@@ -63,6 +66,22 @@ final class StepContext implements FilterContext {
         // A filter that calls a built-in one may pass a context of its own.
         if (context instanceof StepContext own) {
             own.call().notePartialFailure(error);
+        }
+    }
+
+    /** Marks this as the context of a handler, which never forwards its request. */
+    void markHandler() {
+        isHandler = true;
+    }
+
+    @Override
+    public void allowNextRequest() {
+        if (!isHandler) {
+            throw new IllegalStateException("allowNextRequest must be called by a handler of Filter.serve");
+        }
+        // One large response at a time is what bounds a connection's memory.
+        if (!step.isOwn() && !ResponseSizes.canBeLarge(header.requestApiKey())) {
+            step.call().allowNextRequest();
         }
     }
 

@@ -221,7 +221,7 @@ class ProduceOrderTest {
         Request first = request("c", batch(0, 0), 0);
         ProduceOrder.Ticket ticket = order.ticket(first);
         assertTrue(ticket.admit());
-        ticket.record(accept(first), true);
+        ticket.record(accept(first), true, false);
 
         assertTrue(order.ticket(request("c", batch(0, 1), 0)).admit());
         ProduceOrder.Ticket third = order.ticket(request("c", batch(0, 2), 0));
