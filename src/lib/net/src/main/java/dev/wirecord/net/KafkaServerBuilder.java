@@ -260,6 +260,15 @@ public final class KafkaServerBuilder {
     }
 
     /**
+     * Sets whether the time that a request allows, such as the {@code rebalanceTimeoutMs} of JoinGroup, is added to {@link
+     * #filterTimeout}; false by default. See {@link dev.wirecord.net.filter.FilterChain#withRequestTimeouts}.
+     */
+    public KafkaServerBuilder requestTimeouts(boolean enabled) {
+        pipeline = pipeline.withRequestTimeouts(enabled);
+        return this;
+    }
+
+    /**
      * Sets whether the memory limits of the filter chain apply to custom APIs too; false by default. See {@link
      * dev.wirecord.net.filter.FilterChain#withCustomApiLimits}.
      */

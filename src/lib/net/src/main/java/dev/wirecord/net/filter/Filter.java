@@ -99,7 +99,8 @@ public interface Filter {
      *       FilterContext#allowNextRequest}.
      *   <li>The response to Produce with {@code acks=0} is not sent. If it has an error, the connection closes, which makes the
      *       producer refresh its metadata.
-     *   <li>A handler of Fetch or ShareFetch has the request's {@code maxWaitMs} in addition to the chain's timeout.
+     *   <li>A handler of Fetch or ShareFetch has the request's {@code maxWaitMs} in addition to the chain's timeout. For
+     *       JoinGroup and others that wait, enable {@linkplain FilterChain#withRequestTimeouts request timeouts}.
      *   <li>If the range includes the oldest version of Produce, it is advertised from version 0. Otherwise librdkafka 2.0
      *       silently stops compressing.
      * </ul>

@@ -45,6 +45,7 @@ public final class FilterCall {
     private volatile boolean isLast;
     private volatile boolean isForwarded;
     private volatile boolean isServedConcurrently;
+    private volatile boolean hasHandler;
     private volatile boolean hasValidSession;
     private volatile int backoffMs;
 
@@ -62,6 +63,7 @@ public final class FilterCall {
     private @Nullable Outcome outcome;
     private int upstreamCalls;
     private boolean hasStalledCheck;
+    private long extensionMs;
     private long spentNanos;
     private long runningSince;
 
@@ -311,6 +313,11 @@ public final class FilterCall {
         return upstream.send(outgoing);
     }
 
+    /** Notes that a request of this call has reached a handler. */
+    void markHandler() {
+        hasHandler = true;
+    }
+
     /** Lets the client's next request start while a handler works on this one, if the chain allows that. */
     void handlerStarted() {
         if (connection.hasConcurrentHandlers()) {
@@ -326,9 +333,9 @@ public final class FilterCall {
         }
     }
 
-    /** Gives the filters more time for this call, in which a handler may wait for records. */
+    /** Gives the filters more time for this call, in which a handler may wait for records or a rebalance. */
     synchronized void extendTimeout(int millis) {
-        spentNanos -= TimeUnit.MILLISECONDS.toNanos(millis);
+        extensionMs += millis;
     }
 
     /** Keeps the client's next request from overtaking the later pieces of this one, until {@link #endSplit}. */
@@ -363,12 +370,15 @@ public final class FilterCall {
     /** Ends the call if the filters have used up their time, and otherwise returns the least time until that can happen. */
     long expire(long timeoutNanos) {
         Request expired;
+        long extendedMs;
         synchronized (this) {
+            extendedMs = extensionMs;
+            long budgetNanos = timeoutNanos + TimeUnit.MILLISECONDS.toNanos(extensionMs) - spentNanos;
             if (upstreamCalls > (hasStalledCheck ? 1 : 0) || request == null) {
                 // Not zero, which would make the watchdog spin during a long poll.
-                return Math.max(timeoutNanos - spentNanos, timeoutNanos / 8);
+                return Math.max(budgetNanos, timeoutNanos / 8);
             }
-            long left = timeoutNanos - spentNanos - (System.nanoTime() - runningSince);
+            long left = budgetNanos - (System.nanoTime() - runningSince);
             if (left > 0) {
                 return left;
             }
@@ -384,11 +394,23 @@ public final class FilterCall {
                     expired,
                     "timeout",
                     () -> "The filters exceeded their timeout of " + Duration.ofNanos(timeoutNanos) + " for " + expired
-                            + " from " + connection.remoteAddress(),
+                            + " from " + connection.remoteAddress() + describeRequestTimeout(expired, extendedMs),
                     null);
             return FailureResponses.afterTimeout(expired);
         });
         return timeoutNanos;
+    }
+
+    private String describeRequestTimeout(Request expired, long extendedMs) {
+        if (extendedMs > 0) {
+            return ", and the " + extendedMs + " ms that the request allows";
+        }
+        // A gateway's filters do not wait in the broker's place, so the option would not help them.
+        int statedMs = hasHandler ? connection.requestTimeouts().statedMs(expired) : 0;
+        return statedMs == 0
+                ? ""
+                : ". The request allows " + statedMs + " ms; to add that to the timeout, set"
+                        + " KafkaServerBuilder.requestTimeouts(true) or FilterChain.withRequestTimeouts(true)";
     }
 
     /** Reports an error that a filter adds to the response of a Produce request whose other partitions it forwards. */

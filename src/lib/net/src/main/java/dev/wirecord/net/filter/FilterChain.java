@@ -70,8 +70,10 @@ public final class FilterChain {
         }
     }
 
+    private record Timeout(Duration base, boolean addsRequestTimeouts) {}
+
     private final List<Filter> filters;
-    private final Duration timeout;
+    private final Timeout timeout;
     private final Sasl sasl;
     private final boolean limitsCustomApis;
     private final boolean hasConcurrentHandlers;
@@ -81,7 +83,7 @@ public final class FilterChain {
 
     private FilterChain(
             List<Filter> filters,
-            Duration timeout,
+            Timeout timeout,
             Sasl sasl,
             boolean limitsCustomApis,
             boolean hasConcurrentHandlers,
@@ -101,7 +103,7 @@ public final class FilterChain {
 
     /** Creates a chain as {@link #of(Filter...)} does. */
     public static FilterChain of(List<? extends Filter> filters) {
-        return new FilterChain(List.copyOf(filters), DEFAULT_TIMEOUT, Sasl.PASS_THROUGH, false, false, null);
+        return new FilterChain(List.copyOf(filters), new Timeout(DEFAULT_TIMEOUT, false), Sasl.PASS_THROUGH, false, false, null);
     }
 
     /**
@@ -129,6 +131,22 @@ public final class FilterChain {
         if (newTimeout.isZero() || newTimeout.isNegative()) {
             throw new IllegalArgumentException("timeout must be positive, but was " + newTimeout);
         }
+        return with(new Timeout(newTimeout, timeout.addsRequestTimeouts()));
+    }
+
+    /**
+     * Returns this chain with the time that a request allows added to the {@linkplain #withTimeout timeout}, or not; false by
+     * default. Enable it if handlers wait as a broker does, such as for the members of a rebalance.
+     *
+     * <p>That time is the {@code maxWaitMs}, {@code rebalanceTimeoutMs} or {@code timeoutMs} of a request of Kafka's APIs.
+     * JoinGroup v0 gets its {@code sessionTimeoutMs}, and SyncGroup the time of its connection's last JoinGroup. The client chooses
+     * these values. A handler of Fetch or ShareFetch gets its {@code maxWaitMs} either way.
+     */
+    public FilterChain withRequestTimeouts(boolean enabled) {
+        return with(new Timeout(timeout.base(), enabled));
+    }
+
+    private FilterChain with(Timeout newTimeout) {
         return new FilterChain(filters, newTimeout, sasl, limitsCustomApis, hasConcurrentHandlers, codecs);
     }
 
@@ -256,8 +274,9 @@ public final class FilterChain {
         return new FilterConnection(
                 sasl.around(filters),
                 codecs(),
-                new Watchdog(TimeUnit.NANOSECONDS.convert(timeout)),
+                new Watchdog(TimeUnit.NANOSECONDS.convert(timeout.base())),
                 hasConcurrentHandlers,
+                new RequestTimeouts(timeout.addsRequestTimeouts()),
                 Objects.requireNonNull(remoteAddress, "remoteAddress"));
     }
 

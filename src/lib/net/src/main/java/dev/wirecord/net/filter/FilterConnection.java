@@ -34,6 +34,7 @@ public final class FilterConnection implements AutoCloseable {
     private final Codecs codecs;
     private final Watchdog watchdog;
     private final boolean hasConcurrentHandlers;
+    private final RequestTimeouts requestTimeouts;
     private final InetSocketAddress remoteAddress;
 
     /** Created on demand, because a gateway has thousands of connections and most filters need none. */
@@ -61,6 +62,7 @@ public final class FilterConnection implements AutoCloseable {
             Codecs codecs,
             Watchdog watchdog,
             boolean hasConcurrentHandlers,
+            RequestTimeouts requestTimeouts,
             InetSocketAddress remoteAddress) {
         this.filters = filters;
         this.sasl = !filters.isEmpty() && filters.get(0) instanceof SaslTermination first ? first : null;
@@ -68,6 +70,7 @@ public final class FilterConnection implements AutoCloseable {
         this.evidence = new SessionEvidence(codecs.registry());
         this.watchdog = watchdog;
         this.hasConcurrentHandlers = hasConcurrentHandlers;
+        this.requestTimeouts = requestTimeouts;
         this.remoteAddress = remoteAddress;
         this.states = new AtomicReferenceArray<>(filters.size());
         for (Filter filter : filters) {
@@ -218,6 +221,7 @@ public final class FilterConnection implements AutoCloseable {
             Frames frames = codecs.isLimited(exchange.id().apiKey()) ? codecs.headers() : codecs.frames();
             RequestHeader header = frames.decodeRequestHeader(frame.whole());
             Request request = new Request(codecs, header, frame, exchange.expectsResponse());
+            call.extendTimeout(requestTimeouts.extensionMs(request));
             if (request.isKafkaApi(ApiKeys.PRODUCE) && request.expectsResponse()) {
                 admitInOrder(request, produceOrder.ticket(request), call);
             } else {
@@ -278,6 +282,10 @@ public final class FilterConnection implements AutoCloseable {
 
     boolean hasConcurrentHandlers() {
         return hasConcurrentHandlers;
+    }
+
+    RequestTimeouts requestTimeouts() {
+        return requestTimeouts;
     }
 
     FilterState state(int filter) {

@@ -122,7 +122,7 @@ final class ServedApi<Q, R> implements Filter {
         }
         if (isKafkaApi(request.codecs(), request.apiKey())) {
             if (Fetches.isFetch(request) && context instanceof StepContext own) {
-                own.call().extendTimeout(Fetches.maxWaitMs(request));
+                own.addMaxWait(request);
             }
             return (request.expectsResponse() ? adapter : closingOnError(request)).filter(request, context, next);
         }

@@ -72,6 +72,14 @@ final class StepContext implements FilterContext {
     /** Marks this as the context of a handler, which never forwards its request. */
     void markHandler() {
         isHandler = true;
+        step.call().markHandler();
+    }
+
+    /** Lets a handler wait for the records of a fetch, unless the client's request has got that time already. */
+    void addMaxWait(Request fetch) {
+        if (step.isOwn() || !connection.requestTimeouts().isEnabled()) {
+            step.call().extendTimeout(Fetches.maxWaitMs(fetch));
+        }
     }
 
     @Override

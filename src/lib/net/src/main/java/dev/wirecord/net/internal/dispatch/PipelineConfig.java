@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record PipelineConfig(
         List<Filter> filters,
         @Nullable Duration filterTimeout,
+ boolean addsRequestTimeouts,
         List<Consumer<? super RequestMetrics>> metrics,
         boolean keepsHistory,
         boolean limitsCustomApis,
@@ -29,12 +30,12 @@ public record PipelineConfig(
         @Nullable UnaryOperator<FilterChain> sasl) {
 
     public static final PipelineConfig DEFAULT =
-            new PipelineConfig(List.of(), null, List.of(), true, false, false, null);
+            new PipelineConfig(List.of(), null, false, List.of(), true, false, false, null);
 
     public PipelineConfig withFilter(Filter filter) {
         return new PipelineConfig(
                 append(filters, Objects.requireNonNull(filter, "filter")),
-                filterTimeout,
+                filterTimeout, addsRequestTimeouts,
                 metrics,
                 keepsHistory,
                 limitsCustomApis,
@@ -47,13 +48,17 @@ public record PipelineConfig(
             throw new IllegalArgumentException("filterTimeout must be positive, but was " + timeout);
         }
         return new PipelineConfig(
-                filters, timeout, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, sasl);
+                filters, timeout, addsRequestTimeouts, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, sasl);
+    }
+
+    public PipelineConfig withRequestTimeouts(boolean enabled) {
+        return new PipelineConfig(filters, filterTimeout, enabled, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, sasl);
     }
 
     public PipelineConfig withMetrics(Consumer<? super RequestMetrics> listener) {
         return new PipelineConfig(
                 filters,
-                filterTimeout,
+                filterTimeout, addsRequestTimeouts,
                 append(metrics, Objects.requireNonNull(listener, "listener")),
                 keepsHistory,
                 limitsCustomApis,
@@ -63,20 +68,20 @@ public record PipelineConfig(
 
     public PipelineConfig withHistory(boolean keeps) {
         return new PipelineConfig(
-                filters, filterTimeout, metrics, keeps, limitsCustomApis, hasConcurrentHandlers, sasl);
+                filters, filterTimeout, addsRequestTimeouts, metrics, keeps, limitsCustomApis, hasConcurrentHandlers, sasl);
     }
 
     public PipelineConfig withCustomApiLimits(boolean enabled) {
-        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, enabled, hasConcurrentHandlers, sasl);
+        return new PipelineConfig(filters, filterTimeout, addsRequestTimeouts, metrics, keepsHistory, enabled, hasConcurrentHandlers, sasl);
     }
 
     public PipelineConfig withConcurrentHandlers(boolean enabled) {
-        return new PipelineConfig(filters, filterTimeout, metrics, keepsHistory, limitsCustomApis, enabled, sasl);
+        return new PipelineConfig(filters, filterTimeout, addsRequestTimeouts, metrics, keepsHistory, limitsCustomApis, enabled, sasl);
     }
 
     public PipelineConfig withSasl(UnaryOperator<FilterChain> authentication) {
         return new PipelineConfig(
-                filters, filterTimeout, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, authentication);
+                filters, filterTimeout, addsRequestTimeouts, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, authentication);
     }
 
     /** Creates the filter chain, or returns empty if requests need none. */
@@ -87,6 +92,7 @@ public record PipelineConfig(
         FilterChain chain = FilterChain.of(filters)
                 .withCustomApiLimits(limitsCustomApis)
                 .withConcurrentHandlers(hasConcurrentHandlers)
+                .withRequestTimeouts(addsRequestTimeouts)
                 .withRegistry(registry);
         chain = filterTimeout == null ? chain : chain.withTimeout(filterTimeout);
         return Optional.of(sasl == null ? chain : sasl.apply(chain));
