@@ -103,9 +103,11 @@ public interface Filter {
      *       JoinGroup and others that wait, enable {@linkplain FilterChain#withRequestTimeouts request timeouts}.
      *   <li>If the range includes the oldest version of Produce, it is advertised from version 0. Otherwise librdkafka 2.0
      *       silently stops compressing.
+     *   <li>The handler can keep the bytes of a request, such as a member's subscription.
      * </ul>
      *
-     * <p>The records and bytes of a request are valid only until the handler's stage has completed.
+     * <p>The {@code Records} of a request, and the bytes of a custom API's request, can be views of a network buffer. They are valid
+     * only until the handler's stage has completed.
      *
      * @throws IllegalArgumentException unless {@code 0 <= lowest <= highest <= 32767}, or if the request is ApiVersions or a
      *     SASL request. If the records lack version {@code highest}, it is thrown at start

@@ -52,12 +52,18 @@ final class FrameParts {
         }
         ByteBuffer copy = joined;
         if (copy == null) {
-            copy = ByteBuffer.allocate(size());
-            for (ByteBuffer part : parts) {
-                copy.put(part.duplicate());
-            }
-            joined = copy.flip();
+            copy = copy();
+            joined = copy;
         }
         return copy.duplicate();
+    }
+
+    /** Returns the frame in a new array. */
+    ByteBuffer copy() {
+        ByteBuffer copy = ByteBuffer.allocate(size());
+        for (ByteBuffer part : parts) {
+            copy.put(part.duplicate());
+        }
+        return copy.flip();
     }
 }

@@ -14,6 +14,7 @@ import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.frame.ResponseHeader;
+import dev.wirecord.kafka.ProduceRequest;
 import dev.wirecord.plan.ElementCounter;
 import dev.wirecord.plan.MessagePlan;
 import java.nio.ByteBuffer;
@@ -91,6 +92,26 @@ public final class Request {
         }
         // An exchange keeps secrets out of the error message.
         return exchange(frame()).request(codecs.frames()).body();
+    }
+
+    /** Decodes a request of Kafka's APIs so that nothing but its records is a view of the transport's buffer. */
+    Object retainableBody() {
+        // Only Produce has records, and it has no other bytes unless it has unknown tagged fields or is a fork's.
+        if (apiKey() == ApiKeys.PRODUCE && body() instanceof ProduceRequest produce && !hasUnknownTags(produce)) {
+            return produce;
+        }
+        return withFrame(new FrameParts(frame.copy())).body();
+    }
+
+    private static boolean hasUnknownTags(ProduceRequest produce) {
+        boolean isFound = !produce.unknownTaggedFields().isEmpty();
+        for (ProduceRequest.TopicProduceData topic : produce.topicData()) {
+            isFound |= !topic.unknownTaggedFields().isEmpty();
+            for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
+                isFound |= !partition.unknownTaggedFields().isEmpty();
+            }
+        }
+        return isFound;
     }
 
     private void requireFewElements() {

@@ -124,7 +124,7 @@ final class ServedApi<Q, R> implements Filter {
             if (Fetches.isFetch(request) && context instanceof StepContext own) {
                 own.addMaxWait(request);
             }
-            return (request.expectsResponse() ? adapter : closingOnError(request)).filter(request, context, next);
+            return (request.expectsResponse() ? adapter : closingOnError(request)).apply(request, request.retainableBody(), context, next);
         }
         CompletionStage<Response> response = adapter.filter(request, context, next);
         // Only now, so that handlers are called in request order.
@@ -135,7 +135,7 @@ final class ServedApi<Q, R> implements Filter {
     }
 
     /** Adapts the handler for Produce with acks=0, whose producer can learn of an error only from a closed connection. */
-    private Filter closingOnError(Request produce) {
+    private TypedAdapter<Q, R> closingOnError(Request produce) {
         return new TypedAdapter<Q, R>(
                 requestType,
                 responseType,

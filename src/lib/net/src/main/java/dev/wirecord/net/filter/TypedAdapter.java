@@ -49,12 +49,17 @@ final class TypedAdapter<Q, R> implements Filter {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // the same instance is unchanged, without comparing its records
     public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
         if (request.apiKey() != apiKey(request.codecs().registry())) {
             return next.send(request);
         }
-        Q body = type.cast(request.body());
+        return apply(request, request.body(), context, next);
+    }
+
+    /** Runs the filter on a request of its API that has been decoded. */
+    @SuppressWarnings("ReferenceEquality") // the same instance is unchanged, without comparing its records
+    CompletionStage<Response> apply(Request request, Object record, FilterContext context, Next next) {
+        Q body = type.cast(record);
         AtomicReference<Decoded> received = new AtomicReference<>();
         CompletionStage<R> result = filter.filter(body, context, changed -> {
             Request forwarded = changed == body ? request : request.withBody(changed);
