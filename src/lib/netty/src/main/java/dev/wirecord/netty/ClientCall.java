@@ -26,6 +26,7 @@ final class ClientCall {
     private final List<ByteBuf> responses = new ArrayList<>(1);
     private final AtomicInteger references = new AtomicInteger(1);
 
+    private volatile Runnable onRelease = () -> {};
     private @Nullable Response response;
     private boolean isComplete;
     private Outcome outcome = Outcome.DISCONNECTED;
@@ -52,6 +53,11 @@ final class ClientCall {
         responses.add(responseFrame);
     }
 
+    /** Sets what runs once no filter and no write refers to the call. */
+    void onRelease(Runnable action) {
+        onRelease = action;
+    }
+
     void retain() {
         references.incrementAndGet();
     }
@@ -60,6 +66,7 @@ final class ClientCall {
         if (references.decrementAndGet() == 0) {
             frame.release();
             responses.forEach(ByteBuf::release);
+            onRelease.run();
         }
     }
 
@@ -74,7 +81,8 @@ final class ClientCall {
     }
 
     /** Returns what the client gets, or null while the filters or the broker are at work. */
-    @Nullable Response response() {
+    @Nullable
+    Response response() {
         return response;
     }
 

@@ -221,6 +221,7 @@ final class FilterSession {
         }
         FilterCall filtered = filters.handle(call.frame(), request -> upstream.send(call, request));
         call.retain();
+        call.onRelease(filtered.responseDoneCallback());
         var unused = filtered.response().thenAccept(response -> tasks.submit(() -> complete(call, filtered, response)));
         unused = filtered.forwarded().thenRun(() -> tasks.submit(() -> forwarded(call, filtered)));
         unused = filtered.released().thenRun(() -> {

@@ -1,92 +1,38 @@
 package dev.wirecord.netty;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.delayedExecutor;
-import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.frame.Frames;
-import dev.wirecord.frame.RequestHeader;
-import dev.wirecord.frame.ResponseFrame;
-import dev.wirecord.kafka.ApiVersionsRequest;
-import dev.wirecord.kafka.ApiVersionsRequestBuilder;
-import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.FetchRequestBuilder;
 import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.FetchResponseBuilder;
-import dev.wirecord.kafka.HeartbeatRequestBuilder;
-import dev.wirecord.kafka.KafkaCodecs;
-import dev.wirecord.kafka.MetadataRequest;
-import dev.wirecord.kafka.MetadataRequestBuilder;
-import dev.wirecord.kafka.MetadataResponse;
-import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.ProduceRequest;
-import dev.wirecord.kafka.ProduceRequestBuilder;
 import dev.wirecord.kafka.ProduceRequest_PartitionProduceDataBuilder;
 import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
 import dev.wirecord.kafka.ProduceResponse;
-import dev.wirecord.kafka.ProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
-import dev.wirecord.kafka.SaslHandshakeRequest;
-import dev.wirecord.net.KafkaProxy;
 import dev.wirecord.net.KafkaServer;
-import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.filter.Filter;
-import java.io.DataInputStream;
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.net.filter.FilterContext;
+import dev.wirecord.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import dev.wirecord.net.filter.FilterChain;
-import dev.wirecord.net.filter.FilterCall;
-import dev.wirecord.net.filter.FilterContext;
-import dev.wirecord.record.RecordBatchBuilder;
-import dev.wirecord.record.Records;
-import dev.wirecord.type.TaggedField;
-import dev.wirecord.type.TaggedFields;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import dev.wirecord.kafka.JoinGroupRequest;
-import dev.wirecord.kafka.JoinGroupRequestBuilder;
-import dev.wirecord.kafka.JoinGroupResponseBuilder;
-import dev.wirecord.kafka.JoinGroupRequest_JoinGroupRequestProtocolBuilder;
-import dev.wirecord.kafka.SyncGroupRequest;
-import dev.wirecord.kafka.SyncGroupRequestBuilder;
-import dev.wirecord.kafka.SyncGroupResponseBuilder;
-import dev.wirecord.kafka.CreateTopicsRequest;
-import dev.wirecord.kafka.CreateTopicsRequestBuilder;
-import dev.wirecord.kafka.CreateTopicsResponseBuilder;
-import dev.wirecord.kafka.FetchResponse_PartitionDataBuilder;
-import dev.wirecord.kafka.FetchResponse_FetchableTopicResponseBuilder;
 
 /** {@link FilterContext#allowNextRequest}, with the test as the store. */
 class OverlappingProduceTest extends KafkaApiFixture {
@@ -127,8 +73,12 @@ class OverlappingProduceTest extends KafkaApiFixture {
     void theInFlightLimitApplies(Host host) throws Exception {
         InetSocketAddress server = host == Host.SERVER
                 ? start(KafkaServer.service().maxInFlightRequests(2).filter(store))
-                : listen(client -> client.pipeline().addLast(new KafkaFrameDecoder(),
-                        KafkaFilterHandler.builder(FilterChain.of(store)).maxInFlightRequests(2).build()));
+                : listen(client -> client.pipeline()
+                        .addLast(
+                                new KafkaFrameDecoder(),
+                                KafkaFilterHandler.builder(FilterChain.of(store))
+                                        .maxInFlightRequests(2)
+                                        .build()));
         assertTakesTwoAtATime(server);
     }
 
@@ -138,8 +88,12 @@ class OverlappingProduceTest extends KafkaApiFixture {
         // A server's connection has another 32 KiB, and Netty admits the request that exceeds the limit.
         InetSocketAddress server = host == Host.SERVER
                 ? start(KafkaServer.service().maxTotalInFlightBytes(20_000).filter(store))
-                : listen(client -> client.pipeline().addLast(new KafkaFrameDecoder(),
-                        KafkaFilterHandler.builder(FilterChain.of(store)).maxInFlightBytes(30_000).build()));
+                : listen(client -> client.pipeline()
+                        .addLast(
+                                new KafkaFrameDecoder(),
+                                KafkaFilterHandler.builder(FilterChain.of(store))
+                                        .maxInFlightBytes(30_000)
+                                        .build()));
         assertTakesTwoAtATime(server);
     }
 
@@ -194,7 +148,9 @@ class OverlappingProduceTest extends KafkaApiFixture {
                 for (int sequence = 1; sequence <= 3; sequence++) {
                     produce(client, PRODUCER, sequence);
                     commit(KafkaError.NONE);
-                    assertEquals(result(KafkaError.NONE), receive(client, ApiKeys.PRODUCE, 9).body());
+                    assertEquals(
+                            result(KafkaError.NONE),
+                            receive(client, ApiKeys.PRODUCE, 9).body());
                 }
             }
         }
@@ -262,7 +218,8 @@ class OverlappingProduceTest extends KafkaApiFixture {
 
             assertEquals(
                     "allowNextRequest must be called by a handler of Filter.serve",
-                    assertThrows(IllegalStateException.class, contexts.join()::allowNextRequest).getMessage());
+                    assertThrows(IllegalStateException.class, contexts.join()::allowNextRequest)
+                            .getMessage());
         }
     }
 
@@ -281,8 +238,15 @@ class OverlappingProduceTest extends KafkaApiFixture {
         if (producerId != NO_PRODUCER) {
             batch.producer(producerId, (short) 0, sequence);
         }
-        var partition = new ProduceRequest_PartitionProduceDataBuilder().records(batch.append(0, null, new byte[20_000]).build());
-        var topic = new ProduceRequest_TopicProduceDataBuilder().name("orders").partitionData(List.of(partition.build()));
-        send(client, ApiKeys.PRODUCE, 9, sequence, request(-1).topicData(List.of(topic.build())).build());
+        var partition = new ProduceRequest_PartitionProduceDataBuilder()
+                .records(batch.append(0, null, new byte[20_000]).build());
+        var topic =
+                new ProduceRequest_TopicProduceDataBuilder().name("orders").partitionData(List.of(partition.build()));
+        send(
+                client,
+                ApiKeys.PRODUCE,
+                9,
+                sequence,
+                request(-1).topicData(List.of(topic.build())).build());
     }
 }

@@ -1,93 +1,43 @@
 package dev.wirecord.netty;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.delayedExecutor;
-import static java.util.concurrent.CompletableFuture.supplyAsync;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.frame.Frames;
-import dev.wirecord.frame.RequestHeader;
-import dev.wirecord.frame.ResponseFrame;
-import dev.wirecord.kafka.ApiVersionsRequest;
-import dev.wirecord.kafka.ApiVersionsRequestBuilder;
-import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.kafka.CreateTopicsRequest;
+import dev.wirecord.kafka.CreateTopicsRequestBuilder;
+import dev.wirecord.kafka.CreateTopicsResponseBuilder;
 import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.FetchRequestBuilder;
-import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.FetchResponseBuilder;
-import dev.wirecord.kafka.HeartbeatRequestBuilder;
-import dev.wirecord.kafka.KafkaCodecs;
-import dev.wirecord.kafka.MetadataRequest;
-import dev.wirecord.kafka.MetadataRequestBuilder;
-import dev.wirecord.kafka.MetadataResponse;
-import dev.wirecord.kafka.MetadataResponseBuilder;
+import dev.wirecord.kafka.JoinGroupRequest;
+import dev.wirecord.kafka.JoinGroupRequestBuilder;
+import dev.wirecord.kafka.JoinGroupResponseBuilder;
 import dev.wirecord.kafka.ProduceRequest;
-import dev.wirecord.kafka.ProduceRequestBuilder;
-import dev.wirecord.kafka.ProduceRequest_PartitionProduceDataBuilder;
-import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
-import dev.wirecord.kafka.ProduceResponse;
-import dev.wirecord.kafka.ProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
-import dev.wirecord.kafka.SaslHandshakeRequest;
-import dev.wirecord.net.KafkaProxy;
+import dev.wirecord.kafka.SyncGroupRequest;
+import dev.wirecord.kafka.SyncGroupRequestBuilder;
+import dev.wirecord.kafka.SyncGroupResponseBuilder;
 import dev.wirecord.net.KafkaServer;
-import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.filter.Filter;
-import java.io.DataInputStream;
+import dev.wirecord.net.filter.FilterCall;
+import dev.wirecord.net.filter.FilterChain;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import dev.wirecord.net.filter.FilterChain;
-import dev.wirecord.net.filter.FilterCall;
-import dev.wirecord.net.filter.FilterContext;
-import dev.wirecord.record.RecordBatchBuilder;
-import dev.wirecord.record.Records;
-import dev.wirecord.type.TaggedField;
-import dev.wirecord.type.TaggedFields;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import dev.wirecord.kafka.JoinGroupRequest;
-import dev.wirecord.kafka.JoinGroupRequestBuilder;
-import dev.wirecord.kafka.JoinGroupResponseBuilder;
-import dev.wirecord.kafka.JoinGroupRequest_JoinGroupRequestProtocolBuilder;
-import dev.wirecord.kafka.SyncGroupRequest;
-import dev.wirecord.kafka.SyncGroupRequestBuilder;
-import dev.wirecord.kafka.SyncGroupResponseBuilder;
-import dev.wirecord.kafka.CreateTopicsRequest;
-import dev.wirecord.kafka.CreateTopicsRequestBuilder;
-import dev.wirecord.kafka.CreateTopicsResponseBuilder;
-import dev.wirecord.kafka.FetchResponse_PartitionDataBuilder;
-import dev.wirecord.kafka.FetchResponse_FetchableTopicResponseBuilder;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link FilterChain#withRequestTimeouts}. */
 class RequestTimeoutsTest extends KafkaApiFixture {
@@ -98,7 +48,8 @@ class RequestTimeoutsTest extends KafkaApiFixture {
     private final List<Filter> slow = List.of(
             Filter.serve(JoinGroupRequest.class, (request, context) -> later(new JoinGroupResponseBuilder().build())),
             Filter.serve(SyncGroupRequest.class, (request, context) -> later(new SyncGroupResponseBuilder().build())),
-            Filter.serve(CreateTopicsRequest.class, (request, context) -> later(new CreateTopicsResponseBuilder().build())),
+            Filter.serve(
+                    CreateTopicsRequest.class, (request, context) -> later(new CreateTopicsResponseBuilder().build())),
             Filter.serve(FetchRequest.class, (request, context) -> later(new FetchResponseBuilder().build())),
             Filter.serve(ProduceRequest.class, (request, context) -> later(result(KafkaError.NONE))));
 
@@ -138,8 +89,12 @@ class RequestTimeoutsTest extends KafkaApiFixture {
 
     private InetSocketAddress startWithRequestTimeouts(Host host, List<Filter> filters) {
         if (host == Host.NETTY) {
-            FilterChain chain = FilterChain.of(filters).withRequestTimeouts(true).withTimeout(TIMEOUT);
-            return listen(client -> client.pipeline().addLast(new KafkaFrameDecoder(), KafkaFilterHandler.builder(chain).build()));
+            FilterChain chain =
+                    FilterChain.of(filters).withRequestTimeouts(true).withTimeout(TIMEOUT);
+            return listen(client -> client.pipeline()
+                    .addLast(
+                            new KafkaFrameDecoder(),
+                            KafkaFilterHandler.builder(chain).build()));
         }
         var builder = KafkaServer.service().requestTimeouts(true).filterTimeout(TIMEOUT);
         filters.forEach(builder::filter);
@@ -151,12 +106,48 @@ class RequestTimeoutsTest extends KafkaApiFixture {
     void aRequestGetsTheTimeThatItAllows(Host host) throws IOException {
         try (Socket client = connect(startWithRequestTimeouts(host, slow))) {
             var joined = new JoinGroupResponseBuilder().build();
-            assertEquals(joined, call(client, ApiKeys.JOIN_GROUP, 0, new JoinGroupRequestBuilder().sessionTimeoutMs(LONG_MS).build()));
-            assertEquals(joined, call(client, ApiKeys.JOIN_GROUP, 5, new JoinGroupRequestBuilder().rebalanceTimeoutMs(LONG_MS).build()));
-            assertEquals(new SyncGroupResponseBuilder().build(), call(client, ApiKeys.SYNC_GROUP, 3, new SyncGroupRequestBuilder().build()));
-            assertEquals(new CreateTopicsResponseBuilder().build(), call(client, ApiKeys.CREATE_TOPICS, 5, new CreateTopicsRequestBuilder().timeoutMs(LONG_MS).build()));
-            assertEquals(new FetchResponseBuilder().build(), call(client, ApiKeys.FETCH, 12, new FetchRequestBuilder().maxWaitMs(LONG_MS).build()));
-            assertEquals(result(KafkaError.NONE), call(client, ApiKeys.PRODUCE, 9, request(1).timeoutMs(LONG_MS).build()));
+            assertEquals(
+                    joined,
+                    call(
+                            client,
+                            ApiKeys.JOIN_GROUP,
+                            0,
+                            new JoinGroupRequestBuilder()
+                                    .sessionTimeoutMs(LONG_MS)
+                                    .build()));
+            assertEquals(
+                    joined,
+                    call(
+                            client,
+                            ApiKeys.JOIN_GROUP,
+                            5,
+                            new JoinGroupRequestBuilder()
+                                    .rebalanceTimeoutMs(LONG_MS)
+                                    .build()));
+            assertEquals(
+                    new SyncGroupResponseBuilder().build(),
+                    call(client, ApiKeys.SYNC_GROUP, 3, new SyncGroupRequestBuilder().build()));
+            assertEquals(
+                    new CreateTopicsResponseBuilder().build(),
+                    call(
+                            client,
+                            ApiKeys.CREATE_TOPICS,
+                            5,
+                            new CreateTopicsRequestBuilder().timeoutMs(LONG_MS).build()));
+            assertEquals(
+                    new FetchResponseBuilder().build(),
+                    call(
+                            client,
+                            ApiKeys.FETCH,
+                            12,
+                            new FetchRequestBuilder().maxWaitMs(LONG_MS).build()));
+            assertEquals(
+                    result(KafkaError.NONE),
+                    call(
+                            client,
+                            ApiKeys.PRODUCE,
+                            9,
+                            request(1).timeoutMs(LONG_MS).build()));
         }
     }
 
@@ -165,23 +156,44 @@ class RequestTimeoutsTest extends KafkaApiFixture {
     void aStuckHandlerTimesOutAfterThatTime(Host host) throws IOException {
         InetSocketAddress server = startWithRequestTimeouts(host, stuck);
 
-        assertTimesOut(server, ApiKeys.JOIN_GROUP, 5, new JoinGroupRequestBuilder().sessionTimeoutMs(LONG_MS).rebalanceTimeoutMs(50).build(),
+        assertTimesOut(
+                server,
+                ApiKeys.JOIN_GROUP,
+                5,
+                new JoinGroupRequestBuilder()
+                        .sessionTimeoutMs(LONG_MS)
+                        .rebalanceTimeoutMs(50)
+                        .build(),
                 "JoinGroupRequest v5 (correlation id 1), and the 50 ms that the request allows");
-        assertTimesOut(server, ApiKeys.FETCH, 12, new FetchRequestBuilder().maxWaitMs(50).build(),
+        assertTimesOut(
+                server,
+                ApiKeys.FETCH,
+                12,
+                new FetchRequestBuilder().maxWaitMs(50).build(),
                 "FetchRequest v12 (correlation id 1), and the 50 ms that the request allows");
         // The JoinGroup was on another connection.
-        assertTimesOut(server, ApiKeys.SYNC_GROUP, 3, new SyncGroupRequestBuilder().build(), "SyncGroupRequest v3 (correlation id 1)");
+        assertTimesOut(
+                server,
+                ApiKeys.SYNC_GROUP,
+                3,
+                new SyncGroupRequestBuilder().build(),
+                "SyncGroupRequest v3 (correlation id 1)");
     }
 
     @ParameterizedTest
     @EnumSource
     void byDefaultTheTimeoutStaysAndItsLogLineNamesTheOption(Host host) throws IOException {
-        assertTimesOut(start(host, TIMEOUT, stuck), ApiKeys.JOIN_GROUP, 5, new JoinGroupRequestBuilder().rebalanceTimeoutMs(LONG_MS).build(),
+        assertTimesOut(
+                start(host, TIMEOUT, stuck),
+                ApiKeys.JOIN_GROUP,
+                5,
+                new JoinGroupRequestBuilder().rebalanceTimeoutMs(LONG_MS).build(),
                 "JoinGroupRequest v5 (correlation id 1). The request allows 60000 ms; to add that to the timeout, set"
                         + " KafkaServerBuilder.requestTimeouts(true) or FilterChain.withRequestTimeouts(true)");
     }
 
-    private void assertTimesOut(InetSocketAddress server, int apiKey, int version, Object request, String logged) throws IOException {
+    private void assertTimesOut(InetSocketAddress server, int apiKey, int version, Object request, String logged)
+            throws IOException {
         try (Socket client = connect(server)) {
             send(client, apiKey, version, 1, request);
 

@@ -7,12 +7,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.frame.Frames;
-import dev.wirecord.frame.RequestHeader;
-import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
@@ -21,29 +17,20 @@ import dev.wirecord.kafka.FetchRequestBuilder;
 import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.FetchResponseBuilder;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
-import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.kafka.MetadataResponseBuilder;
 import dev.wirecord.kafka.ProduceRequest;
-import dev.wirecord.kafka.ProduceRequestBuilder;
-import dev.wirecord.kafka.ProduceRequest_PartitionProduceDataBuilder;
-import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
 import dev.wirecord.kafka.ProduceResponse;
-import dev.wirecord.kafka.ProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_PartitionProduceResponseBuilder;
-import dev.wirecord.kafka.ProduceResponse_TopicProduceResponseBuilder;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.net.KafkaProxy;
 import dev.wirecord.net.KafkaServer;
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.filter.Filter;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -287,5 +274,4 @@ class ServedKafkaApiTest extends KafkaApiFixture {
                 .findFirst()
                 .orElse("none");
     }
-
 }

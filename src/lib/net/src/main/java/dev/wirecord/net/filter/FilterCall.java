@@ -34,6 +34,7 @@ public final class FilterCall {
 
     private final CompletableFuture<Void> forwarded = new CompletableFuture<>();
     private final CompletableFuture<Response> response = new CompletableFuture<>();
+    private final CompletableFuture<Void> responseDone = new CompletableFuture<>();
     private final BufferLeases buffers = new BufferLeases();
 
     /** The filters that forward the request in pieces, and have not reached their last. */
@@ -46,6 +47,7 @@ public final class FilterCall {
     private volatile boolean isForwarded;
     private volatile boolean isServedConcurrently;
     private volatile boolean hasHandler;
+    private volatile boolean hasResponseCallback;
     private volatile boolean hasValidSession;
     private volatile int backoffMs;
 
@@ -104,6 +106,29 @@ public final class FilterCall {
     }
 
     /**
+     * Returns the callback that a transport runs once it has written or dropped the response, and no longer reads its buffers.
+     * Run it for every call, also for one without a response, or the filters' {@link FilterContext#afterResponse} callbacks never
+     * run. Running it again has no effect.
+     */
+    public Runnable responseDoneCallback() {
+        // It must not refer to this call, which would keep the response in memory beside the transport's copy.
+        CompletableFuture<Void> done = responseDone;
+        return () -> done.complete(null);
+    }
+
+    void afterResponse(Runnable callback) {
+        hasResponseCallback = true;
+        // After a timeout or a closed connection, the handler may still be filling the buffer.
+        var unused = responseDone.runAfterBoth(released(), () -> {
+            try {
+                callback.run();
+            } catch (Throwable e) { // failed assertions and Kotlin's checked exceptions too
+                LOG.log(Level.WARNING, "A filter's afterResponse callback failed", e);
+            }
+        });
+    }
+
+    /**
      * Returns how the call has ended, provided that its response can be written.
      *
      * @throws IllegalStateException if the response is not complete
@@ -154,7 +179,9 @@ public final class FilterCall {
         });
     }
 
-    private void respond(Request first, Response result) {
+    private void respond(Request first, Response filtered) {
+        // A server's history and listeners keep a frame that is one array, which may be the filter's to reuse.
+        Response result = hasResponseCallback ? filtered.withOwnArray() : filtered;
         // The broker decides for a forwarded request, and a client needs the connection's own APIs to authenticate.
         if (isForwarded
                 || !result.hasBody()

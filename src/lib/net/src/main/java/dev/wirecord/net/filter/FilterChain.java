@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * FilterConnection connection = FilterChain.of(tenant, mask).connect(clientAddress);
  * FilterCall call = connection.handle(frame, request -> completedFuture(request.respond(responseRecord)));
- * call.response().thenAccept(response -> write(response.buffers()));
+ * call.response().thenAccept(response -> write(response.buffers())).thenRun(call.responseDoneCallback());
  * }</pre>
  *
  * <p>A chain logs each exception class, and the timeout, once a minute for each API, with the number of failures in
@@ -103,7 +103,8 @@ public final class FilterChain {
 
     /** Creates a chain as {@link #of(Filter...)} does. */
     public static FilterChain of(List<? extends Filter> filters) {
-        return new FilterChain(List.copyOf(filters), new Timeout(DEFAULT_TIMEOUT, false), Sasl.PASS_THROUGH, false, false, null);
+        return new FilterChain(
+                List.copyOf(filters), new Timeout(DEFAULT_TIMEOUT, false), Sasl.PASS_THROUGH, false, false, null);
     }
 
     /**

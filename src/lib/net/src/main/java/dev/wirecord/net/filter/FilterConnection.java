@@ -272,7 +272,8 @@ public final class FilterConnection implements AutoCloseable {
         return codecs;
     }
 
-    @Nullable FilterExecutor executor() {
+    @Nullable
+    FilterExecutor executor() {
         return executor;
     }
 

@@ -80,6 +80,25 @@ public interface FilterContext extends RequestContext {
     default void allowNextRequest() {}
 
     /**
+     * Adds a callback that runs exactly once, when the response to the client's request has been written or dropped and the stages
+     * of all its filters have completed. Nothing reads the response's buffers after that, so they can be reused:
+     *
+     * <pre>{@code
+     * ByteBuffer buffer = pool.acquire();
+     * context.afterResponse(() -> pool.release(buffer));
+     * return store.read(request, buffer);
+     * }</pre>
+     *
+     * <p>It also runs after an exception, a timeout, a closed connection or a request with {@code acks=0}, and at once if it is
+     * added too late. It does not tell whether the client has received the response.
+     *
+     * @param callback can run on any thread, and must not block; an exception is logged
+     */
+    default void afterResponse(Runnable callback) {
+        throw new UnsupportedOperationException("afterResponse needs the context that the filter chain passed");
+    }
+
+    /**
      * Sends a request of the filter's own through the later filters, on the client's connection and with its client id. The
      * client never sees the response. A broker closes the connection if it does not support the version.
      *

@@ -154,7 +154,8 @@ final class ProduceOrder {
         }
 
         /** Returns a stage to wait for before calling this method again, or null if {@link #admit} can decide. */
-        @Nullable CompletionStage<Void> blocker() {
+        @Nullable
+        CompletionStage<Void> blocker() {
             synchronized (ProduceOrder.this) {
                 for (Ticket earlier : undecided) {
                     if (mayShareAnyPartition(earlier.request.apiVersion())
@@ -251,7 +252,9 @@ final class ProduceOrder {
                 if (isForwarded && batch.isIdempotent()) {
                     acknowledge(batch);
                 }
-            } else if (isFirst(batch) || (isOverlapped && batch.isIdempotent()) || (failsInPart && isRetriable(errorCode))) {
+            } else if (isFirst(batch)
+                    || (isOverlapped && batch.isIdempotent())
+                    || (failsInPart && isRetriable(errorCode))) {
                 fail(batch, request.apiVersion());
             }
         }

@@ -163,6 +163,14 @@ public final class Response {
         return this;
     }
 
+    /** Returns a copy if the frame is one heap buffer, and otherwise this response. */
+    Response withOwnArray() {
+        ByteBuffer[] parts = buffers();
+        return parts.length == 1 && parts[0].hasArray()
+                ? with(content().request(), new FrameParts(content().frame().copy()))
+                : this;
+    }
+
     /** Returns this response as decoded with another request's codecs. */
     Response with(Request request) {
         return content == null ? this : with(request, content.frame());

@@ -124,7 +124,8 @@ final class ServedApi<Q, R> implements Filter {
             if (Fetches.isFetch(request) && context instanceof StepContext own) {
                 own.addMaxWait(request);
             }
-            return (request.expectsResponse() ? adapter : closingOnError(request)).apply(request, request.retainableBody(), context, next);
+            return (request.expectsResponse() ? adapter : closingOnError(request))
+                    .apply(request, request.retainableBody(), context, next);
         }
         CompletionStage<Response> response = adapter.filter(request, context, next);
         // Only now, so that handlers are called in request order.

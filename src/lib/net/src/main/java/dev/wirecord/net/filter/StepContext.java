@@ -93,6 +93,11 @@ final class StepContext implements FilterContext {
         }
     }
 
+    @Override
+    public void afterResponse(Runnable callback) {
+        step.call().afterResponse(Objects.requireNonNull(callback, "callback"));
+    }
+
     /** Reports that a handler has got the request. A filter's own request does not let the client's next one start. */
     void handlerStarted() {
         if (!step.isOwn()) {

@@ -130,8 +130,9 @@ public final class Dispatcher {
         return rules.types().stream().map(type -> registry.codec(type).apiKey()).collect(Collectors.toSet());
     }
 
-    /** Ends a request for the log, and for the metrics unless its response has been reported. */
+    /** Ends a request for the filters and the log, and for the metrics unless its response has been reported. */
     void finish(PipelineRequest request) {
+        request.finish();
         metrics.report(request, 0, Outcome.DISCONNECTED);
         log.finish(request.exchange());
     }

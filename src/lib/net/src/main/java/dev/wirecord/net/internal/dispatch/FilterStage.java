@@ -73,6 +73,11 @@ public final class FilterStage implements Handler {
     public CompletionStage<PipelineResponse> handle(PipelineRequest request) throws IOException {
 
         FilterCall call = filters.handle(request.exchange().frame(), upstream(request));
+        if (request.exchange().expectsResponse()) {
+            request.onFinish(call.responseDoneCallback());
+        } else {
+            call.responseDoneCallback().run();
+        }
         // Like every stage, it returns only when the request has been passed on, which authentication and closing rely
         // on.
         session.await(call.forwarded().toCompletableFuture());

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record PipelineConfig(
         List<Filter> filters,
         @Nullable Duration filterTimeout,
- boolean addsRequestTimeouts,
+        boolean addsRequestTimeouts,
         List<Consumer<? super RequestMetrics>> metrics,
         boolean keepsHistory,
         boolean limitsCustomApis,
@@ -35,7 +35,8 @@ public record PipelineConfig(
     public PipelineConfig withFilter(Filter filter) {
         return new PipelineConfig(
                 append(filters, Objects.requireNonNull(filter, "filter")),
-                filterTimeout, addsRequestTimeouts,
+                filterTimeout,
+                addsRequestTimeouts,
                 metrics,
                 keepsHistory,
                 limitsCustomApis,
@@ -48,17 +49,26 @@ public record PipelineConfig(
             throw new IllegalArgumentException("filterTimeout must be positive, but was " + timeout);
         }
         return new PipelineConfig(
-                filters, timeout, addsRequestTimeouts, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, sasl);
+                filters,
+                timeout,
+                addsRequestTimeouts,
+                metrics,
+                keepsHistory,
+                limitsCustomApis,
+                hasConcurrentHandlers,
+                sasl);
     }
 
     public PipelineConfig withRequestTimeouts(boolean enabled) {
-        return new PipelineConfig(filters, filterTimeout, enabled, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, sasl);
+        return new PipelineConfig(
+                filters, filterTimeout, enabled, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, sasl);
     }
 
     public PipelineConfig withMetrics(Consumer<? super RequestMetrics> listener) {
         return new PipelineConfig(
                 filters,
-                filterTimeout, addsRequestTimeouts,
+                filterTimeout,
+                addsRequestTimeouts,
                 append(metrics, Objects.requireNonNull(listener, "listener")),
                 keepsHistory,
                 limitsCustomApis,
@@ -68,20 +78,43 @@ public record PipelineConfig(
 
     public PipelineConfig withHistory(boolean keeps) {
         return new PipelineConfig(
-                filters, filterTimeout, addsRequestTimeouts, metrics, keeps, limitsCustomApis, hasConcurrentHandlers, sasl);
+                filters,
+                filterTimeout,
+                addsRequestTimeouts,
+                metrics,
+                keeps,
+                limitsCustomApis,
+                hasConcurrentHandlers,
+                sasl);
     }
 
     public PipelineConfig withCustomApiLimits(boolean enabled) {
-        return new PipelineConfig(filters, filterTimeout, addsRequestTimeouts, metrics, keepsHistory, enabled, hasConcurrentHandlers, sasl);
+        return new PipelineConfig(
+                filters,
+                filterTimeout,
+                addsRequestTimeouts,
+                metrics,
+                keepsHistory,
+                enabled,
+                hasConcurrentHandlers,
+                sasl);
     }
 
     public PipelineConfig withConcurrentHandlers(boolean enabled) {
-        return new PipelineConfig(filters, filterTimeout, addsRequestTimeouts, metrics, keepsHistory, limitsCustomApis, enabled, sasl);
+        return new PipelineConfig(
+                filters, filterTimeout, addsRequestTimeouts, metrics, keepsHistory, limitsCustomApis, enabled, sasl);
     }
 
     public PipelineConfig withSasl(UnaryOperator<FilterChain> authentication) {
         return new PipelineConfig(
-                filters, filterTimeout, addsRequestTimeouts, metrics, keepsHistory, limitsCustomApis, hasConcurrentHandlers, authentication);
+                filters,
+                filterTimeout,
+                addsRequestTimeouts,
+                metrics,
+                keepsHistory,
+                limitsCustomApis,
+                hasConcurrentHandlers,
+                authentication);
     }
 
     /** Creates the filter chain, or returns empty if requests need none. */

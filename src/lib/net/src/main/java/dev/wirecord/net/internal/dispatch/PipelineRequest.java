@@ -26,6 +26,7 @@ public final class PipelineRequest {
 
     private volatile @Nullable RequestFrame<?> decoded;
     private volatile @Nullable Outcome failure;
+    private volatile Runnable onFinish = () -> {};
     private volatile boolean isLast;
     private volatile boolean isCompletedAndOpen;
     private volatile boolean isServedConcurrently;
@@ -150,6 +151,15 @@ public final class PipelineRequest {
     /** Notes that the request or its response cannot be decoded, and returns false if that was known. */
     boolean markUndecodable() {
         return origin == null ? !isUndecodable.getAndSet(true) : origin.markUndecodable();
+    }
+
+    /** Sets what runs when the response has been sent or dropped. It can run twice, and does not run for acks=0. */
+    void onFinish(Runnable action) {
+        onFinish = action;
+    }
+
+    void finish() {
+        onFinish.run();
     }
 
     long startNanos() {
