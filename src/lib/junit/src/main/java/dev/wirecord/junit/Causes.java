@@ -18,16 +18,4 @@ final class Causes {
         }
         return causes;
     }
-
-    /**
-     * Returns whether kafka-clients threw an exception for another reason than an expired wait. It compares names, because this
-     * module does not depend on kafka-clients.
-     */
-    static boolean isClientError(Throwable thrown) {
-        StackTraceElement[] trace = thrown.getStackTrace();
-        return trace.length > 0
-                && trace[0].getClassName().startsWith("org.apache.kafka.clients.")
-                && !Set.of("TimeoutException", "InterruptException", "WakeupException")
-                        .contains(thrown.getClass().getSimpleName());
-    }
 }

@@ -44,14 +44,9 @@ final class ClientActivity {
 
     private @Nullable Class<?> faultyApi;
     private boolean isReacting;
-
-    /** Whether the test has waited for running clients since the fault's last effect. */
-    private boolean hasSettled;
-
     private boolean commitsPromptly;
     private boolean hasUncommittedRecords;
     private long firedNanos;
-    private long deliveredNanos = System.nanoTime();
     private long lastNanos = System.nanoTime();
     private int inFlight;
     private long written;
@@ -98,9 +93,6 @@ final class ClientActivity {
                 .mapToLong(Delivery::count)
                 .sum();
         delivered += records;
-        if (records > 0) {
-            deliveredNanos = System.nanoTime();
-        }
         boolean isCommit = COMMITS.contains(api) && !hasFailed && (isWork || isRetry);
         hasUncommittedRecords = records > 0 || (hasUncommittedRecords && !isCommit);
         if (isWork) {
@@ -115,16 +107,8 @@ final class ClientActivity {
     synchronized void onFault(Class<?> api) {
         faultyApi = api;
         isReacting = true;
-        hasSettled = false;
         firedNanos = System.nanoTime();
         lastNanos = firedNanos;
-    }
-
-    /** Returns whether consumers may still be catching up after the fault, and the test has not waited for them. */
-    synchronized boolean isCatchingUp() {
-        long now = System.nanoTime();
-        return !hasSettled
-                && Math.min(now - firedNanos, now - deliveredNanos) / quietNanos < QUIET_PERIODS_IF_UNFINISHED;
     }
 
     /** Returns the number of records that were written to the mock or delivered to consumers. */
@@ -163,7 +147,6 @@ final class ClientActivity {
                 || (hasElapsed(limit, now - start) && (!isReacting || hasElapsed(maxWait(), now - firedNanos)));
         if (isOver) {
             isReacting = false;
-            hasSettled |= probe.hasConnections();
             awaitingRetry.clear();
             commitsPromptly &= !(isQuiet.get() && hasUncommittedRecords);
         }

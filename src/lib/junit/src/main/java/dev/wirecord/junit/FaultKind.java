@@ -18,8 +18,10 @@ enum FaultKind {
     REBALANCE_AT_COMMIT("rebalance"),
     /** The group coordinator removes a member that has just got its first record. */
     REBALANCE_AFTER_DELIVERY("rebalance after delivery"),
-    /** Another member joins the group, takes the partitions of a member that has just got records, and leaves. */
+    /** Another member joins the group, takes half of the partitions of a member that has just got records, and leaves. */
     ROLLING_DEPLOYMENT("rolling deployment"),
+    /** The same, for the partitions that the member keeps in {@link #ROLLING_DEPLOYMENT}. */
+    ROLLING_DEPLOYMENT_OTHER_HALF("rolling deployment, other half"),
     /** The broker handles this request and the following ones for a period, and no response arrives. */
     RESPONSE_OUTAGE("outage of responses"),
     /** The partition gets another leader just before the request. */
@@ -48,7 +50,8 @@ enum FaultKind {
         boolean isStrictOnly = this == UNREPLICATED_WRITE
                 || this == REBALANCE_AT_COMMIT
                 || this == REBALANCE_AFTER_DELIVERY
-                || this == ROLLING_DEPLOYMENT;
+                || this == ROLLING_DEPLOYMENT
+                || this == ROLLING_DEPLOYMENT_OTHER_HALF;
         return sweep.strict() || (!isStrictOnly && (!isFatal() || sweep.fatalErrors()));
     }
 

@@ -1,7 +1,6 @@
 package dev.wirecord.junit;
 
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -20,16 +19,13 @@ final class FaultRun extends SweepRun
     private volatile boolean hasReportedError;
     private volatile boolean isLate;
 
-    /** The delay that explains why the test failed, if one does. */
-    private volatile Optional<String> excusedDelay = Optional.empty();
-
     FaultRun(Fault fault, FaultSweep sweep, Baseline baseline, Summary summary) {
         super(sweep);
         this.fault = fault;
         Duration outage = Duration.ofMillis(sweep.outageMillis());
         this.injection = switch (fault.kind()) {
             case REBALANCE_AFTER_DELIVERY -> new DeliveryRebalance(fault);
-            case ROLLING_DEPLOYMENT -> new RollingDeployment(fault, outage, otherMember);
+            case ROLLING_DEPLOYMENT, ROLLING_DEPLOYMENT_OTHER_HALF -> new RollingDeployment(fault, outage, otherMember);
             default -> new FaultRule(fault, outage);
         };
         this.baseline = baseline;
@@ -142,17 +138,6 @@ final class FaultRun extends SweepRun
                             + " earlier run: " + failure,
                     failure);
         }
-        // Tests report an expired wait with all kinds of exceptions, so only the client's own errors rule one out.
-        if (excusedDelay.isEmpty() && Causes.of(failure).stream().noneMatch(Causes::isClientError)) {
-            excusedDelay = mock().flatMap(
-                            swept -> injection.excessDelay(swept.activity().isCatchingUp()));
-        }
-        if (excusedDelay.isPresent()) {
-            throw new TestAbortedException(
-                    "The test ended before the application could catch up: " + fault.name() + ". " + excusedDelay.get()
-                            + "\n" + failure,
-                    failure);
-        }
         if (!FatalErrors.isReportedBy(failure, fault) && !hasStoppedStreams()) {
             throw new AssertionError(explain(failure), failure);
         }
@@ -210,7 +195,7 @@ final class FaultRun extends SweepRun
 
     private void report(Summary.Result result) {
         if (result != Summary.Result.FAILED) {
-            excusedDelay.or(injection::whyIneffective).ifPresent(reason -> summary.addIneffective(fault, reason));
+            injection.whyIneffective().ifPresent(reason -> summary.addIneffective(fault, reason));
         }
         summary.add(fault, result, injection.hasFired(), injection.hasHitOtherTopic());
     }

@@ -90,8 +90,7 @@ public @interface FaultSweep {
      * client timeout can expire without a fault, so raise it together with this duration.
      *
      * <p>In a rolling deployment, the other member keeps its partitions for half of this duration. Records also wait for the
-     * consumer's heartbeats. If they wait longer than this duration, and the test fails before the application has caught up,
-     * the run is aborted.
+     * consumer's heartbeats, so the test's own timeouts must allow for two heartbeat intervals more.
      */
     long outageMillis() default 2000;
 

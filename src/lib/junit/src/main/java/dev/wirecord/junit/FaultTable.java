@@ -17,6 +17,7 @@ import static dev.wirecord.junit.FaultKind.REBALANCE_AFTER_DELIVERY;
 import static dev.wirecord.junit.FaultKind.REBALANCE_AT_COMMIT;
 import static dev.wirecord.junit.FaultKind.RESPONSE_OUTAGE;
 import static dev.wirecord.junit.FaultKind.ROLLING_DEPLOYMENT;
+import static dev.wirecord.junit.FaultKind.ROLLING_DEPLOYMENT_OTHER_HALF;
 import static dev.wirecord.junit.FaultKind.UNREPLICATED_WRITE;
 
 import dev.wirecord.kafka.AddOffsetsToTxnRequest;
@@ -67,7 +68,7 @@ final class FaultTable {
     /** The first delivery of a topic to a group, by Fetch or ShareFetch. It matches no request, because responses decide it. */
     static final Selector<FetchRequest> DELIVERY = new Selector<>(FetchRequest.class)
             .where("first delivery", "", request -> false)
-            .with(REBALANCE_AFTER_DELIVERY, ROLLING_DEPLOYMENT);
+            .with(REBALANCE_AFTER_DELIVERY, ROLLING_DEPLOYMENT, ROLLING_DEPLOYMENT_OTHER_HALF);
 
     /** In order of preference when runs are capped: writes first. */
     private static final List<Selector<?>> SELECTORS = List.of(

@@ -24,15 +24,6 @@ interface Injection {
         return Optional.empty();
     }
 
-    /**
-     * Describes the delay, if the fault has withheld records for longer than an outage and the application has not recovered.
-     *
-     * @param isCatchingUp whether consumers may still be processing the records that they got last
-     */
-    default Optional<String> excessDelay(boolean isCatchingUp) {
-        return Optional.empty();
-    }
-
     /** Returns the ids of the clients that the fault has hit. */
     Set<String> hitClients();
 

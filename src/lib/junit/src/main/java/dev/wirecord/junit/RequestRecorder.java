@@ -27,7 +27,8 @@ final class RequestRecorder {
             String topic,
             boolean canMoveLeader,
             boolean hasMember,
-            boolean canMeetRebalance) {}
+            boolean canMeetRebalance,
+            boolean hasTwoHalves) {}
 
     private record FetchedPartition(InetSocketAddress client, String topic, UUID topicId, int partition) {}
 
@@ -69,7 +70,13 @@ final class RequestRecorder {
             GroupDelivery.of(clientId, delivery.partition(), probe)
                     .filter(deliveries::add)
                     .ifPresent(first -> calls.add(new Call(
-                            FaultTable.DELIVERY, deliveries.size(), first.topic(), false, false, canBeJoined(first))));
+                            FaultTable.DELIVERY,
+                            deliveries.size(),
+                            first.topic(),
+                            false,
+                            false,
+                            canBeJoined(first),
+                            Takeover.hasTwoHalves(probe, first.groupId(), clientId))));
         }
     }
 
@@ -117,7 +124,8 @@ final class RequestRecorder {
                 topic(selector, request),
                 LeaderMove.of(request, probe).isPresent(),
                 GroupMember.of(request).isPresent(),
-                canMeetRebalance);
+                canMeetRebalance,
+                false);
     }
 
     /** Returns the topic that a request covers. Of several, it prefers one that no earlier request of the API has covered. */
@@ -220,6 +228,7 @@ final class RequestRecorder {
         return switch (kind) {
             case FENCED_MEMBER -> call.hasMember();
             case REBALANCE_AT_COMMIT, ROLLING_DEPLOYMENT -> call.canMeetRebalance();
+            case ROLLING_DEPLOYMENT_OTHER_HALF -> call.canMeetRebalance() && call.hasTwoHalves();
             default -> true;
         };
     }

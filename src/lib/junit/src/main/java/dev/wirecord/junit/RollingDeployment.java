@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,13 +50,10 @@ final class RollingDeployment implements Injection {
     /** The first fetch offsets, by client id. */
     private final Map<String, Map<TopicPartition, Long>> startOffsets = new HashMap<>();
 
-    /** The partitions of which the consumer has got records since their release, or since the other member left. */
+    /** The partitions of which the consumer has got records since the other member left. */
     private final Set<TopicPartition> delivered = ConcurrentHashMap.newKeySet();
 
     private final AtomicInteger heartbeats = new AtomicInteger();
-
-    /** How long records have waited for the consumer's heartbeats. */
-    private final AtomicLong delayNanos = new AtomicLong();
 
     private @Nullable Thread member;
     private volatile boolean isStopped;
@@ -160,7 +156,8 @@ final class RollingDeployment implements Injection {
         try {
             releaseAtHeartbeat(mock, groupId, clientId);
             commitStartOffsets(mock, groupId, clientId);
-            takeover = Takeover.ofHalf(mock.probe(), groupId, clientId, delivered);
+            takeover = Takeover.ofHalf(
+                    mock.probe(), groupId, clientId, fault.kind() == FaultKind.ROLLING_DEPLOYMENT ? 0 : 1);
             joined = isStopped || takeover.partitions().isEmpty()
                     ? null
                     : mock.probe().joinGroup(groupId, takeover.partitions()).orElse(null);
@@ -235,17 +232,13 @@ final class RollingDeployment implements Injection {
         }
     }
 
-    /** Waits for the consumer's next heartbeat. While that delays the test, it counts the time and makes the test's reads wait. */
+    /** Waits for the consumer's next heartbeat. While that delays the test, it makes the test's reads wait. */
     private void awaitHeartbeat(SweptMock mock, BooleanSupplier isOver, BooleanSupplier delaysTest) {
         // The first heartbeat can arrive before this thread has started.
         int earlier = isReleased ? heartbeats.get() : 0;
-        AtomicLong last = new AtomicLong(System.nanoTime());
         Poller.await(
                 () -> {
-                    long now = System.nanoTime();
-                    long elapsed = now - last.getAndSet(now);
                     if (delaysTest.getAsBoolean()) {
-                        delayNanos.addAndGet(elapsed);
                         mock.activity().onFault(FetchRequest.class);
                     }
                     return heartbeats.get() > earlier || isOver.getAsBoolean();
@@ -288,15 +281,6 @@ final class RollingDeployment implements Injection {
     }
 
     @Override
-    public Optional<String> excessDelay(boolean isCatchingUp) {
-        return delayNanos.get() <= outage.toNanos() || (hasDelivered && !isCatchingUp)
-                ? Optional.empty()
-                : Optional.of(
-                        "Records waited longer than outageMillis for the consumer's heartbeats. Let the test wait longer,"
-                                + " or lower heartbeat.interval.ms, or group.consumer.heartbeat.interval.ms on the mock.");
-    }
-
-    @Override
     public boolean hasFired() {
         return hit != null;
     }
@@ -323,6 +307,9 @@ final class RollingDeployment implements Injection {
         return "Another member joined group \"" + delivery.groupId() + "\" after the first records of topic \""
                 + delivery.topic()
                 + "\", took half of the partitions and left. Check onPartitionsRevoked, and what the consumer"
-                + " commits, pauses or resumes afterwards. To reproduce, rerun this invocation.";
+                + " commits, pauses or resumes afterwards. To reproduce, rerun this invocation.\n"
+                + "Records also waited for up to two of the consumer's heartbeats. If the test ended too early, wait longer and"
+                + " call kafka.verify() before the assertions, or lower heartbeat.interval.ms, or"
+                + " group.consumer.heartbeat.interval.ms on the mock.";
     }
 }

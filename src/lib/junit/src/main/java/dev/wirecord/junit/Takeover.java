@@ -10,32 +10,44 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The partitions that the other member of a rolling deployment takes from a consumer. */
 record Takeover(MockProbe probe, String groupId, Set<TopicPartition> partitions) {
 
     /**
-     * Selects every second partition number, starting with those that have records in process, so that the consumer both loses
-     * and keeps some of them. Equal numbers stay together, because consumers of co-partitioned topics rely on that.
+     * Selects every second of the consumer's partition numbers. Equal numbers stay together, because consumers of co-partitioned
+     * topics rely on that.
+     *
+     * @param half 0 to start with the lowest number, and 1 with the next. A single number is in both halves
      */
-    static Takeover ofHalf(MockProbe probe, String groupId, String clientId, Set<TopicPartition> inProcess) {
-        Set<TopicPartition> assigned = group(probe, groupId)
-                .map(group -> group.assignments().getOrDefault(clientId, Set.of()))
-                .orElse(Set.of());
-        List<Integer> numbers = Stream.of(inProcess, assigned)
-                .flatMap(some -> some.stream()
-                        .filter(assigned::contains)
-                        .map(TopicPartition::partition)
-                        .sorted())
-                .distinct()
-                .toList();
+    static Takeover ofHalf(MockProbe probe, String groupId, String clientId, int half) {
+        Set<TopicPartition> assigned = assigned(probe, groupId, clientId);
+        List<Integer> numbers = numbers(assigned);
         return new Takeover(
                 probe,
                 groupId,
                 assigned.stream()
-                        .filter(each -> numbers.indexOf(each.partition()) % 2 == 0)
+                        .filter(each -> numbers.size() == 1 || numbers.indexOf(each.partition()) % 2 == half)
                         .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /** Returns whether the two halves of a consumer's partitions differ. */
+    static boolean hasTwoHalves(MockProbe probe, String groupId, String clientId) {
+        return numbers(assigned(probe, groupId, clientId)).size() > 1;
+    }
+
+    private static Set<TopicPartition> assigned(MockProbe probe, String groupId, String clientId) {
+        return group(probe, groupId)
+                .map(group -> group.assignments().getOrDefault(clientId, Set.of()))
+                .orElse(Set.of());
+    }
+
+    private static List<Integer> numbers(Set<TopicPartition> partitions) {
+        return partitions.stream()
+                .map(TopicPartition::partition)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     static Optional<ObservedGroup> group(MockProbe probe, String groupId) {

@@ -184,7 +184,8 @@ class InjectedFaultsTest {
                 FaultKind.UNREPLICATED_WRITE,
                 FaultKind.REBALANCE_AT_COMMIT,
                 FaultKind.REBALANCE_AFTER_DELIVERY,
-                FaultKind.ROLLING_DEPLOYMENT);
+                FaultKind.ROLLING_DEPLOYMENT,
+                FaultKind.ROLLING_DEPLOYMENT_OTHER_HALF);
         for (FaultKind kind : FaultKind.values()) {
             // Fatal errors and the faults of a strict sweep are off by default.
             assertEquals(

@@ -25,6 +25,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -193,5 +194,14 @@ class RollingDeploymentTest {
 
         assertEquals(Status.SUCCESSFUL, runs.run(FAULT).status(), runs::toString);
         assertEquals(List.of(), runs.containerFailures());
+    }
+
+    @Test
+    void aSinglePartitionGetsOneDeployment() {
+        assertEquals(
+                List.of(FAULT),
+                sweep.only(Eager.class).method("dropsItsBacklog").names().stream()
+                        .filter(name -> name.contains("rolling deployment"))
+                        .toList());
     }
 }

@@ -150,6 +150,29 @@ class SecondInstanceTest {
             assertEquals(List.of(), other.records("orders"));
         }
 
+        @Swept
+        @OnlyFaults(FAULT)
+        void throwsAfterTheRevocation() {
+            start(EAGER, Bug.NONE, true);
+            await(() -> !service.processed.isEmpty());
+            if (service.assignments.size() > 1) {
+                throw new NullPointerException("no state for the partition");
+            }
+        }
+
+        @Swept
+        @OnlyFaults(FAULT)
+        void reportsTheRevokedPartitions(OtherMember other) {
+            sharesTheOrders(COOPERATIVE, Bug.NONE, other);
+            if (!isClean) {
+                throw new IllegalStateException(other.records("orders").stream()
+                        .map(MockRecord::partition)
+                        .distinct()
+                        .toList()
+                        .toString());
+            }
+        }
+
         /** The service needs about a second for its queue, so only a prompt revocation finds records in it. */
         private void processesAll(Map<String, ?> config, Bug bug) {
             start(config, bug, false);
@@ -189,7 +212,7 @@ class SecondInstanceTest {
 
     @BeforeAll
     static void sweepAllServices() {
-        sweep = Sweep.of(Sweep.parallel(11), selectClass(Services.class));
+        sweep = Sweep.of(Sweep.parallel(16), selectClass(Services.class));
     }
 
     @ParameterizedTest
@@ -211,22 +234,33 @@ class SecondInstanceTest {
     @ParameterizedTest
     @ValueSource(strings = {"correct", "correctAndCooperative", "correctWithTheConsumerProtocol"})
     void aCorrectServiceKeepsHalfOfItsPartitionsAndPasses(String service) {
-        Run run = sweep.method(service).run(FAULT);
-
-        assertEquals(Status.SUCCESSFUL, run.status(), run::toString);
-        assertTrue(summary(service).contains("\n  1 passed\n"), summary(service));
+        assertTrue(summary(service).contains("\n  2 passed\n"), sweep.method(service)::toString);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"givesUpBeforeTheHeartbeat", "stopsBeforeTheHeartbeatAndReadsTheMock"})
-    void aTestThatGivesUpWhileItsRecordsAreWithheldIsAborted(String test) {
+    void aTestThatGivesUpWhileItsRecordsAreWithheldFailsWithAdvice(String test) {
         Run run = sweep.method(test).run(FAULT);
 
-        assertEquals(Status.ABORTED, run.status(), run::toString);
+        assertEquals(Status.FAILED, run.status(), run::toString);
+        assertTrue(run.message().contains("call kafka.verify() before the assertions"), run::toString);
         assertTrue(run.message().contains("lower heartbeat.interval.ms"), run::toString);
-        String summary = summary(test);
-        assertTrue(summary.contains("covering 0 of"), summary);
-        assertTrue(summary.contains("1 aborted: " + FAULT + "\n    Records waited longer than outageMillis"), summary);
+    }
+
+    @Test
+    void anExceptionJustAfterTheRevocationFailsTheRun() {
+        Run run = sweep.method("throwsAfterTheRevocation").run(FAULT);
+
+        assertEquals(Status.FAILED, run.status(), run::toString);
+        assertEquals("no state for the partition", run.causeMessage());
+    }
+
+    @Test
+    void theOtherMemberTakesEachHalfOnce() {
+        Sweep runs = sweep.method("reportsTheRevokedPartitions");
+
+        assertEquals("[0, 2]", runs.run(FAULT).causeMessage());
+        assertEquals("[1, 3]", runs.run(FAULT + ", other half").causeMessage());
     }
 
     @Test
@@ -237,7 +271,8 @@ class SecondInstanceTest {
         String summary = summary("leavesNothingToTheOtherMember");
         assertTrue(summary.contains("covering 0 of"), summary);
         assertTrue(
-                summary.contains("1 did not take effect: " + FAULT + "\n    The other member found no uncommitted"),
+                summary.contains("2 did not take effect: " + FAULT + "; " + FAULT
+                        + ", other half\n    The other member found no uncommitted"),
                 summary);
     }
 
