@@ -35,7 +35,7 @@ final class AccessErrors {
         String advice;
         if (existing == null) {
             boolean isProperty = members.namedSetters(field).findAny().isPresent()
-                    || PropertyNames.members(field, type).anyMatch(each -> !each.equals(field))
+                    || members.property(field).members().size() > 1
                     || JsonAnnotations.has(field, "JsonProperty");
             advice = "Add " + getter(field, BeanNames.getters(field).get(0))
                     + (isProperty ? "" : " or, if it need not be stored, make it transient");

@@ -7,7 +7,9 @@ import dev.wirecord.processor.model.ClassAccess.Mode;
 import dev.wirecord.processor.model.ClassAccess.Write;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,14 +41,15 @@ final class ClassAccessReader {
     private final List<VariableElement> fields;
     private final SortedMap<String, String> getters = new TreeMap<>();
     private final SortedMap<String, Write> writes = new TreeMap<>();
-    private final JsonNamesReader jsonNames;
+    private final Map<String, List<String>> jsonNames = new HashMap<>();
+    private final JsonNaming naming;
 
     ClassAccessReader(ReadContext context, ClassMembers members) {
         this.context = context;
         this.members = members;
         this.hierarchy = members.hierarchy();
         this.fields = hierarchy.storedFields();
-        this.jsonNames = new JsonNamesReader(context.elements(), hierarchy);
+        this.naming = new JsonNaming(hierarchy.type());
     }
 
     /** Returns the access, which is incomplete if a field without one has been reported. */
@@ -54,6 +57,7 @@ final class ClassAccessReader {
         AccessErrors errors = new AccessErrors(context, members);
         for (VariableElement field : fields) {
             members.getter(field).ifPresent(getter -> getters.put(name(field), name(getter)));
+            jsonNames.put(name(field), naming.properties(members.property(field).members(), getters.get(name(field))));
             plainWrite(field).ifPresent(write -> writes.put(name(field), write));
             if (!members.isReadable(field)) {
                 errors.unreadable(field);
@@ -67,7 +71,7 @@ final class ClassAccessReader {
         }
         creator.ifPresentOrElse(found -> missing(found).forEach(errors::unsettable), errors::noConstructor);
         creator.filter(found -> missing(found).isEmpty())
-                .ifPresent(found -> new JsonNotes(context, hierarchy).checkCreator(found.method));
+                .ifPresent(found -> new JsonNotes(context, hierarchy.type()).checkCreator(found.method));
         List<String> parameters = creator.map(ClassAccessReader::names).orElse(List.of());
         writes.entrySet()
                 .removeIf(write -> parameters.contains(write.getKey())
@@ -82,7 +86,7 @@ final class ClassAccessReader {
                 writes,
                 hierarchy.superclasses().stream().map(ClassName::get).toList(),
                 isFinal(hierarchy.type()),
-                jsonNames.read(getters));
+                naming.read(jsonNames, context.elements()));
     }
 
     private Optional<Write> plainWrite(VariableElement field) {
@@ -175,8 +179,8 @@ final class ClassAccessReader {
     private Optional<VariableElement> fieldOf(VariableElement parameter, boolean isPlain) {
         Optional<VariableElement> annotated = JsonAnnotations.value(parameter, "JsonProperty")
                 .filter(property -> !isPlain)
-                .flatMap(property -> field(each ->
-                        jsonNames.properties(each, getters.get(name(each))).contains(property)));
+                .flatMap(property -> field(
+                        each -> jsonNames.getOrDefault(name(each), List.of()).contains(property)));
         return annotated
                 .or(() -> field(each -> name(each).equals(name(parameter))))
                 .filter(field ->

@@ -6,10 +6,11 @@ import dev.wirecord.processor.diagnostic.ClassProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -96,33 +97,17 @@ final class ClassChecks {
         return isValid;
     }
 
-    /** Reports the values that JSON would have and the fields lack, and the fields that JSON would omit. */
-    void checkProperties() {
-        List<ExecutableElement> getters = hierarchy.methods().stream()
+    /** Reports the values that JSON would have and the fields lack. */
+    void checkLostProperties() {
+        Set<String> known = new HashSet<>();
+        context.properties(type).values().forEach(each -> each.getters().forEach(getter -> known.add(name(getter))));
+        hierarchy.methods().stream()
                 .filter(method ->
                         method.getParameters().isEmpty() && name(method).matches("(get|is)\\P{Ll}.*"))
-                .filter(method -> hierarchy.method(name(method)).orElseThrow().equals(method))
-                .filter(method -> hierarchy.fields().stream()
-                        .noneMatch(field -> BeanNames.getters(field).contains(name(method))))
+                // Adding skips a method that is overridden.
+                .filter(method -> known.add(name(method)))
                 .sorted(Comparator.comparing(ClassChecks::name))
-                .toList();
-        getters.forEach(this::checkLostProperty);
-        for (VariableElement field : hierarchy.storedFields()) {
-            if (JsonNotes.mayBeSecret(context, field)) {
-                exclusion(name(field), members(field))
-                        .ifPresent(annotation -> context.report(
-                                SourceAnchor.at(field),
-                                ClassProblem.CLASS_FIELD_IGNORED,
-                                name(field),
-                                name(type),
-                                annotation));
-            }
-        }
-    }
-
-    /** Returns whether a field has one of the annotations that make storing it an error. */
-    boolean isExcluded(VariableElement field) {
-        return exclusion(name(field), members(field)).isPresent();
+                .forEach(this::checkLostProperty);
     }
 
     private void checkLostProperty(ExecutableElement getter) {
@@ -132,7 +117,9 @@ final class ClassChecks {
                 .method("set" + property, TypeName.get(getter.getReturnType()))
                 .filter(setter -> !setter.getModifiers().contains(Modifier.PRIVATE)
                         && !getter.getModifiers().contains(Modifier.PRIVATE))
-                .filter(setter -> exclusion(field, List.of(getter, setter)).isEmpty())
+                .filter(setter -> JsonOmission.of(hierarchy, List.of(getter, setter), field, List.of(field))
+                        .filter(JsonOmission::isDirect)
+                        .isEmpty())
                 .ifPresent(setter -> context.report(
                         SourceAnchor.at(getter),
                         ClassProblem.CLASS_PROPERTY_LOST,
@@ -140,24 +127,6 @@ final class ClassChecks {
                         name(setter),
                         name(type),
                         field));
-    }
-
-    private List<Element> members(VariableElement field) {
-        Stream<ExecutableElement> accessors = hierarchy.methods().stream()
-                .filter(method -> (method.getParameters().isEmpty()
-                                ? BeanNames.getters(field)
-                                : BeanNames.setters(field))
-                        .contains(name(method)));
-        return Stream.<Element>concat(Stream.of(field), accessors).toList();
-    }
-
-    /** Returns the annotation that keeps a property out of the JSON that is written. Simple names cover other mappers too. */
-    private Optional<String> exclusion(String property, List<Element> members) {
-        return Stream.concat(members.stream(), hierarchy.classes().stream())
-                .flatMap(element -> element.getAnnotationMirrors().stream())
-                .filter(mirror -> JsonNotes.omitsMember(mirror) || JsonNotes.ignores(mirror, property))
-                .map(mirror -> "@" + name(mirror.getAnnotationType().asElement()))
-                .findFirst();
     }
 
     /** Reports the classes without {@code equals} on which the equality of a set's elements depends. */

@@ -81,6 +81,11 @@ record ClassHierarchy(List<TypeElement> classes) {
         return classes.subList(1, classes.size());
     }
 
+    /** Returns whether an element is an instance member of one of the classes. */
+    boolean declares(Element member) {
+        return !member.getModifiers().contains(Modifier.STATIC) && classes.contains(member.getEnclosingElement());
+    }
+
     /** Returns the instance fields, including transient ones. */
     List<VariableElement> fields() {
         return members(ElementFilter::fieldsIn).toList();

@@ -2,6 +2,7 @@ package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +21,7 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 import javax.lang.model.util.Types;
 
-/** The types and accessors of a class's fields, as a codec sees them. Accessors match by name and type. */
+/** The types and accessors of a class's fields, as a codec sees them. Of the accessors that match by name, it uses those of the right type. */
 final class ClassMembers {
 
     private final ReadContext context;
@@ -37,6 +38,10 @@ final class ClassMembers {
 
     ClassHierarchy hierarchy() {
         return hierarchy;
+    }
+
+    Property property(VariableElement field) {
+        return context.property(hierarchy.type(), field);
     }
 
     /** Returns the type of a field's values, with the type arguments that the class gives its superclasses. */
@@ -106,48 +111,43 @@ final class ClassMembers {
 
     /** Returns the methods that have the name of a field's getter, whatever their types and modifiers are. */
     Stream<ExecutableElement> namedGetters(VariableElement field) {
-        return names(field, BeanNames::getters).map(hierarchy::method).flatMap(Optional::stream);
+        return own(field, property(field).getters(), BeanNames::getters);
     }
 
     /** Returns the setter whose parameter has an accepted type. */
     Optional<ExecutableElement> setter(VariableElement field, Predicate<TypeMirror> accepts) {
         // Only the first method of a name counts, because it overrides the others.
-        return names(field, BeanNames::setters)
-                .flatMap(name -> setters(name)
-                        .filter(method -> accepts.test(parameterType(method, field)))
-                        .limit(1))
+        Set<String> seen = new HashSet<>();
+        return namedSetters(field)
+                .filter(method -> accepts.test(parameterType(method, field))
+                        && seen.add(method.getSimpleName().toString()))
                 .filter(this::isCallable)
                 .findFirst();
     }
 
     /** Returns the methods that have the name of a field's setter, whatever their types and modifiers are. */
     Stream<ExecutableElement> namedSetters(VariableElement field) {
-        return names(field, BeanNames::setters).flatMap(this::setters);
+        return own(field, property(field).setters(), BeanNames::setters);
     }
 
-    private Stream<ExecutableElement> setters(String name) {
-        return hierarchy.methods().stream()
-                .filter(method -> method.getSimpleName().contentEquals(name)
-                        && method.getParameters().size() == 1);
+    /** Returns the accessors that do not belong to a rival of the field. */
+    private Stream<ExecutableElement> own(
+            VariableElement field, List<ExecutableElement> accessors, Function<VariableElement, List<String>> names) {
+        return accessors.stream()
+                .filter(method -> property(field).rivals().stream()
+                        .filter(rival -> hasPriority(rival, field))
+                        .noneMatch(rival -> names.apply(rival)
+                                .contains(method.getSimpleName().toString())));
     }
 
-    /** Returns the possible names of an accessor. If {@code active} and {@code isActive} both exist, neither gets the other's. */
-    private Stream<String> names(VariableElement field, Function<VariableElement, List<String>> names) {
-        return names.apply(field).stream()
-                .filter(name -> hierarchy.fields().stream()
-                        .filter(other -> hasPriority(other, field))
-                        .noneMatch(other -> names.apply(other).contains(name)));
-    }
-
-    /** Returns whether an accessor whose name fits both fields belongs to the first. */
+    /** Returns whether the first of two rivals gets their accessor. A field that is accessible without it yields. */
     private boolean hasPriority(VariableElement first, VariableElement second) {
-        String firstName = first.getSimpleName().toString();
-        String secondName = second.getSimpleName().toString();
-        if (firstName.length() != secondName.length() || firstName.equals(secondName)) {
-            return firstName.length() < secondName.length();
-        }
-        // The names differ in case, as url and Url do. A field that is accessible without the accessor yields.
-        return isAccessible(first) == isAccessible(second) ? firstName.compareTo(secondName) > 0 : isAccessible(second);
+        return isAccessible(first) == isAccessible(second)
+                ? first.getSimpleName()
+                                .toString()
+                                .compareTo(second.getSimpleName().toString())
+                        > 0
+                : isAccessible(second);
     }
 
     boolean isReadable(VariableElement field) {

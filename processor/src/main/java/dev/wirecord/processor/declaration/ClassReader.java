@@ -58,8 +58,8 @@ final class ClassReader {
         if (!checks.checkShape(use)) {
             return INVALID;
         }
-        checks.checkProperties();
-        new JsonNotes(context, hierarchy).check();
+        checks.checkLostProperties();
+        new JsonNotes(context, type).check();
         ClassMembers members = new ClassMembers(context, hierarchy, use);
         ClassAccess access = new ClassAccessReader(context, members).read();
         List<FieldDeclaration> fields = hierarchy.storedFields().stream()
@@ -72,7 +72,7 @@ final class ClassReader {
     }
 
     private FieldDeclaration field(VariableElement field, TypeMirror javaType, TypeElement type) {
-        JsonNotes.checkReferrer(context, field, type, javaType);
+        new JsonNotes(context, type).checkReferrer(field, javaType);
         TypeElement owner = (TypeElement) Objects.requireNonNull(field.getEnclosingElement());
         String about = ParamDocs.parse(
                         context.elements().getDocComment(field),

@@ -4,6 +4,7 @@ import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.WireType;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.Versions;
@@ -73,8 +74,24 @@ final class ComponentReader {
         return annotation.text(
                 "name",
                 isProperty && field instanceof VariableElement variable
-                        ? PropertyNames.of(context, variable, owner)
+                        ? storedName(context.property(owner, variable))
                         : TypeNames.fieldName(field.getSimpleName().toString()));
+    }
+
+    /** Returns the name of a property without {@code @KafkaField(name)}, and reports annotations that disagree on it. */
+    private String storedName(Property property) {
+        JsonAnnotations.all(property.members(), "JsonProperty")
+                .forEach(mirror -> mirror.getElementValues().values().forEach(context::noteUnresolved));
+        List<String> annotated = JsonNaming.annotated(property.members());
+        if (annotated.size() > 1) {
+            context.report(
+                    SourceAnchor.at(property.field()),
+                    TypeProblem.BY_NAME_CONFLICT,
+                    property.name(),
+                    annotated.get(0),
+                    annotated.get(1));
+        }
+        return property.storedName();
     }
 
     /** Hides the attributes that would give a field other bytes than it has in a copy of its class. */

@@ -204,7 +204,7 @@ public final class DeclarationReader {
 
     private FieldDeclaration component(RecordComponentElement component, TypeElement record, ParamDocs docs) {
         if (context.isEvent() && RecordElements.fieldBehind(component) instanceof VariableElement field) {
-            JsonNotes.checkReferrer(context, field, record, component.asType());
+            new JsonNotes(context, record).checkReferrer(field, component.asType());
         }
         return components.read(component, docs);
     }

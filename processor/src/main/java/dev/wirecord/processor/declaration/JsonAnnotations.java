@@ -21,6 +21,11 @@ final class JsonAnnotations {
                 .findFirst();
     }
 
+    /** Returns the annotations of that name on any of the elements. */
+    static Stream<AnnotationMirror> all(List<Element> elements, String annotation) {
+        return elements.stream().flatMap(element -> find(element, annotation).stream());
+    }
+
     static boolean has(Element element, String annotation) {
         return find(element, annotation).isPresent();
     }

@@ -4,9 +4,8 @@ import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.processor.conversion.SealedConversion;
 import dev.wirecord.processor.diagnostic.ClassProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -24,36 +23,42 @@ import javax.lang.model.type.TypeMirror;
 final class JsonNotes {
 
     private final ReadContext context;
-    private final ClassHierarchy hierarchy;
     private final TypeElement type;
 
-    JsonNotes(ReadContext context, ClassHierarchy hierarchy) {
+    JsonNotes(ReadContext context, TypeElement type) {
         this.context = context;
-        this.hierarchy = hierarchy;
-        this.type = hierarchy.type();
+        this.type = type;
     }
 
-    /** Checks the fields of the class. */
+    /** Checks the properties of the class. */
     void check() {
+        Collection<Property> properties = context.properties(type).values();
         // Without Jackson, or without any visible property, no mapper with Jackson's defaults writes the class.
         boolean isBean = hasJackson()
-                && hierarchy.fields().stream()
-                        .anyMatch(field -> isVisible(field) && omission(field).isEmpty())
+                && properties.stream().anyMatch(each -> isVisible(each) && each.omission() == null)
                 && ClassHierarchy.withSupertypes(type).noneMatch(each -> JsonAnnotations.has(each, "JsonAutoDetect"));
-        for (VariableElement field : hierarchy.fields()) {
-            if (field.getModifiers().contains(Modifier.TRANSIENT)) {
-                checkTransient(field);
-            } else if (mayBeSecret(context, field) && !new ClassChecks(context, hierarchy).isExcluded(field)) {
-                omission(field)
-                        .or(() -> Optional.of("it has no public getter").filter(any -> isBean && !isVisible(field)))
-                        .ifPresent(reason -> context.report(
-                                SourceAnchor.at(field),
-                                ClassProblem.CLASS_FIELD_OMITTED,
-                                field.getSimpleName(),
-                                type.getSimpleName(),
-                                reason));
+        for (Property property : properties) {
+            if (!property.isStored()) {
+                checkTransient(property);
+            } else if (mayBeSecret(property)) {
+                checkOmitted(property, isBean);
             }
         }
+    }
+
+    private void checkOmitted(Property property, boolean isBean) {
+        JsonOmission omission = property.omission();
+        if (omission != null && omission.isDirect()) {
+            report(property, ClassProblem.CLASS_FIELD_IGNORED, omission.annotation());
+        } else if (omission != null) {
+            report(property, ClassProblem.CLASS_FIELD_OMITTED, "of " + omission.annotation());
+        } else if (isBean && !isVisible(property)) {
+            report(property, ClassProblem.CLASS_FIELD_OMITTED, "it has no public getter");
+        }
+    }
+
+    private void report(Property property, ClassProblem problem, String detail) {
+        context.report(SourceAnchor.at(property.field()), problem, property.name(), type.getSimpleName(), detail);
     }
 
     private boolean hasJackson() {
@@ -66,32 +71,27 @@ final class JsonNotes {
     }
 
     /** Returns whether a field holds data, and has no annotation that shows that it is meant to be stored. */
-    static boolean mayBeSecret(ReadContext context, VariableElement field) {
-        return !ClassHierarchy.typeOf(field).equals(SealedConversion.TAGGED_FIELDS)
-                && !context.annotation(field, KafkaField.class).isPresent();
+    private boolean mayBeSecret(Property property) {
+        return !ClassHierarchy.typeOf(property.field()).equals(SealedConversion.TAGGED_FIELDS)
+                && !context.annotation(property.field(), KafkaField.class).isPresent();
     }
 
-    private void checkTransient(VariableElement field) {
-        List<Element> members = PropertyNames.members(field, type).toList();
+    private void checkTransient(Property property) {
+        List<Element> members = property.members();
         boolean hasSetter = members.stream()
                 .anyMatch(member -> member instanceof ExecutableElement method
                         && method.getParameters().size() == 1);
-        boolean isProperty =
-                isAnnotated(members) || (hasSetter && members.stream().anyMatch(JsonNotes::isBeanGetter));
-        if (isProperty && omission(field).isEmpty()) {
-            context.report(
-                    SourceAnchor.at(field),
-                    ClassProblem.CLASS_PROPERTY_TRANSIENT,
-                    field.getSimpleName(),
-                    type.getSimpleName());
+        boolean isProperty = isAnnotated(members)
+                || (hasSetter && JsonNaming.beanGetter(members).isPresent());
+        if (isProperty && property.omission() == null) {
+            report(property, ClassProblem.CLASS_PROPERTY_TRANSIENT, "");
         }
     }
 
-    private boolean isVisible(VariableElement field) {
-        List<Element> members = PropertyNames.members(field, type).toList();
-        return field.getModifiers().contains(Modifier.PUBLIC)
-                || isAnnotated(members)
-                || members.stream().anyMatch(JsonNotes::isBeanGetter);
+    private static boolean isVisible(Property property) {
+        return property.field().getModifiers().contains(Modifier.PUBLIC)
+                || isAnnotated(property.members())
+                || JsonNaming.beanGetter(property.members()).isPresent();
     }
 
     private static boolean isAnnotated(List<Element> members) {
@@ -102,95 +102,32 @@ final class JsonNotes {
                 .anyMatch(name -> name.matches("Json(Property|Getter|Serialize|View|Format|Unwrapped|Value|RawValue)"));
     }
 
-    private static boolean isBeanGetter(Element member) {
-        return member instanceof ExecutableElement method
-                && method.getParameters().isEmpty()
-                && method.getModifiers().contains(Modifier.PUBLIC)
-                && method.getSimpleName().toString().matches("(get|is).+");
-    }
-
-    /** Returns why an annotation keeps a field out of the JSON. */
-    private Optional<String> omission(VariableElement field) {
-        List<String> names = names(field, hierarchy, context);
-        Stream<Element> valueType =
-                field.asType() instanceof DeclaredType declared ? Stream.of(declared.asElement()) : Stream.empty();
-        Stream<AnnotationMirror> own = PropertyNames.members(field, type)
-                .<AnnotationMirror>flatMap(member -> member.getAnnotationMirrors().stream())
-                .filter(JsonNotes::omitsMember);
-        Stream<AnnotationMirror> listed = ClassHierarchy.withSupertypes(type)
-                .<AnnotationMirror>flatMap(each -> each.getAnnotationMirrors().stream())
-                .filter(mirror -> omitsProperty(mirror, names));
-        Stream<AnnotationMirror> ignoredType = valueType
-                .flatMap(each -> JsonAnnotations.find(each, "JsonIgnoreType").stream())
-                .filter(mirror -> !JsonAnnotations.texts(mirror, "value").contains("false"));
-        return Stream.of(own, listed, ignoredType)
-                .flatMap(mirrors -> mirrors)
-                .map(mirror -> "of @" + JsonAnnotations.name(mirror))
-                .findFirst();
-    }
-
-    private static List<String> names(VariableElement field, ClassHierarchy owner, ReadContext context) {
-        String getter = PropertyNames.members(field, owner.type())
-                .filter(JsonNotes::isBeanGetter)
-                .map(method -> method.getSimpleName().toString())
-                .findFirst()
-                .orElse(null);
-        return new JsonNamesReader(context.elements(), owner).properties(field, getter);
-    }
-
-    /** Returns whether an annotation on a field or accessor keeps it out of the JSON that is written. */
-    static boolean omitsMember(AnnotationMirror mirror) {
-        return switch (JsonAnnotations.name(mirror)) {
-            case "JsonIgnore", "JsonbTransient" ->
-                !JsonAnnotations.texts(mirror, "value").contains("false");
-            case "JsonProperty" -> JsonAnnotations.texts(mirror, "access").contains("WRITE_ONLY");
-            default -> false;
-        };
-    }
-
-    /** Returns whether an annotation with a list of properties omits the one that has these names. */
-    private static boolean omitsProperty(AnnotationMirror mirror, List<String> names) {
-        List<String> listed = JsonAnnotations.texts(mirror, "value");
-        return switch (JsonAnnotations.name(mirror)) {
-            case "JsonIgnoreProperties" -> names.stream().anyMatch(name -> ignores(mirror, name));
-            case "JsonIncludeProperties" -> !listed.isEmpty() && names.stream().noneMatch(listed::contains);
-            default -> false;
-        };
-    }
-
-    /** Returns whether an annotation is a {@code @JsonIgnoreProperties} that keeps a property from being written. */
-    static boolean ignores(AnnotationMirror mirror, String property) {
-        return JsonAnnotations.name(mirror).equals("JsonIgnoreProperties")
-                && JsonAnnotations.texts(mirror, "value").contains(property)
-                && !JsonAnnotations.texts(mirror, "allowGetters").contains("true");
-    }
-
     /** Reports the fields inside a field's value that an annotation on that field omits. */
-    static void checkReferrer(ReadContext context, VariableElement referrer, TypeElement owner, TypeMirror type) {
-        List<AnnotationMirror> mirrors = PropertyNames.members(referrer, owner)
+    void checkReferrer(VariableElement referrer, TypeMirror referred) {
+        List<AnnotationMirror> mirrors = context.property(type, referrer).members().stream()
                 .<AnnotationMirror>flatMap(member -> member.getAnnotationMirrors().stream())
                 .filter(mirror -> JsonAnnotations.name(mirror).endsWith("Properties"))
                 .toList();
         if (mirrors.isEmpty()) {
             return;
         }
-        List<ClassHierarchy> values = Adapter.candidates(type)
+        List<TypeElement> values = Adapter.candidates(referred)
                 .filter(DeclaredType.class::isInstance)
                 .map(each -> (TypeElement) ((DeclaredType) each).asElement())
                 .filter(each -> each.getKind() == ElementKind.RECORD || ClassHierarchy.isConcrete(each))
-                .map(ClassHierarchy::of)
                 .toList();
-        for (ClassHierarchy value : values) {
-            for (VariableElement field : value.storedFields()) {
+        for (TypeElement value : values) {
+            for (Property property : context.properties(value).values()) {
                 mirrors.stream()
-                        .filter(mirror ->
-                                mayBeSecret(context, field) && omitsProperty(mirror, names(field, value, context)))
+                        .filter(mirror -> property.isStored()
+                                && mayBeSecret(property)
+                                && JsonOmission.omitsProperty(mirror, property.jsonNames()))
                         .limit(1)
                         .forEach(mirror -> context.report(
                                 SourceAnchor.at(referrer),
                                 ClassProblem.CLASS_FIELD_OMITTED_HERE,
-                                field.getSimpleName(),
-                                value.type().getSimpleName(),
+                                property.name(),
+                                value.getSimpleName(),
                                 JsonAnnotations.name(mirror),
                                 referrer.getSimpleName()));
             }

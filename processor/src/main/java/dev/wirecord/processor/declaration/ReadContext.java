@@ -5,8 +5,11 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.ProblemType;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -34,6 +37,7 @@ final class ReadContext {
     private final TypeElement root;
     private final Set<TypeElement> open = new HashSet<>();
     private final Set<TypeElement> lombokClasses = new HashSet<>();
+    private final Map<TypeElement, Map<Element, Property>> properties = new HashMap<>();
     private final boolean isEvent;
     private final boolean isByName;
     private boolean unresolved;
@@ -73,6 +77,16 @@ final class ReadContext {
 
     Types types() {
         return types;
+    }
+
+    /** Returns the properties of a record or class by their fields. */
+    Map<Element, Property> properties(TypeElement type) {
+        return properties.computeIfAbsent(type, PropertyReader::read);
+    }
+
+    /** Returns the property of an instance field that a record or class declares or inherits. */
+    Property property(TypeElement type, Element field) {
+        return Objects.requireNonNull(properties(type).get(field));
     }
 
     AnnotationReader annotation(Element element, Class<?> annotation) {

@@ -23,6 +23,9 @@ final class RecordElements {
 
     /** Returns the private field of a component: the only place where javac gives its annotations a position. */
     static Element fieldBehind(Element component) {
+        if (component.getKind() == ElementKind.FIELD) {
+            return component;
+        }
         for (Element field : ElementFilter.fieldsIn(
                 Objects.requireNonNull(component.getEnclosingElement()).getEnclosedElements())) {
             if (field.getKind() == ElementKind.FIELD

@@ -7,7 +7,9 @@ import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.processor.model.StructAccess;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
@@ -49,6 +51,15 @@ public record StructDeclaration(
     /** Returns whether this is the body of a sealed event, whose only field holds the event itself. */
     public boolean isSealedEvent() {
         return element != null && SealedReader.isSealed(element);
+    }
+
+    /** Reads the properties of the record or class by their Java names; empty for a struct without a Java type. */
+    public Map<String, Property> properties() {
+        Map<String, Property> byName = new HashMap<>();
+        if (element != null && !synthetic) {
+            PropertyReader.read(element).values().forEach(property -> byName.putIfAbsent(property.name(), property));
+        }
+        return byName;
     }
 
     /** Returns whether the names of the fields decide their order, so that the user cannot move a field. */

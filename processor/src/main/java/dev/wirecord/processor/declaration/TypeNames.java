@@ -43,4 +43,9 @@ final class TypeNames {
         String allowed = name.replaceAll("[^A-Za-z0-9]", "").replaceFirst("^[0-9]*", "");
         return allowed.isEmpty() ? "Field" : Character.toUpperCase(allowed.charAt(0)) + allowed.substring(1);
     }
+
+    /** Returns the schema name for a name in JSON. */
+    static String fromJson(String name) {
+        return fieldName(AsciiNames.of(name).replaceAll("[^A-Za-z0-9]", "_"));
+    }
 }

@@ -11,14 +11,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.util.Elements;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the names that Jackson gives a class and its properties. */
-final class JsonNamesReader {
+final class JsonNaming {
 
     private static final Pattern GETTER = Pattern.compile("(?:get|is)(?=.)(\\p{Lu}*)(.*)");
 
@@ -28,23 +30,21 @@ final class JsonNamesReader {
     private static final Map<String, String> TYPE_PROPERTIES =
             Map.of("NAME", "@type", "SIMPLE_NAME", "@type", "CLASS", "@class", "MINIMAL_CLASS", "@c");
 
-    private final Elements elements;
-    private final ClassHierarchy hierarchy;
     private final TypeElement type;
+    private final String strategy;
 
-    JsonNamesReader(Elements elements, ClassHierarchy hierarchy) {
-        this.elements = elements;
-        this.hierarchy = hierarchy;
-        this.type = hierarchy.type();
+    JsonNaming(TypeElement type) {
+        this.type = type;
+        this.strategy = ClassHierarchy.withSupertypes(type)
+                .flatMap(each -> JsonAnnotations.value(each, "JsonNaming").stream())
+                .findFirst()
+                .orElse("");
     }
 
-    /** Returns the names, given the getter of each field that has one. */
-    JsonNames read(Map<String, String> getters) {
+    /** Returns the names that the schema records, given those of each field. */
+    JsonNames read(Map<String, List<String>> fields, Elements elements) {
         SortedMap<String, List<String>> properties = new TreeMap<>();
-        for (VariableElement field : hierarchy.storedFields()) {
-            String name = field.getSimpleName().toString();
-            properties.put(name, storable(properties(field, getters.get(name))));
-        }
+        fields.forEach((field, names) -> properties.put(field, storable(names)));
         for (TypeElement base : ClassHierarchy.withSupertypes(type).toList()) {
             AnnotationMirror info = JsonAnnotations.find(base, "JsonTypeInfo").orElse(null);
             if (info != null) {
@@ -56,7 +56,7 @@ final class JsonNamesReader {
                 }
                 String property = isWrapper ? "" : attribute(info, "property", TYPE_PROPERTIES.get(use));
                 if (isWrapper || STORABLE.matcher(property).matches()) {
-                    return new JsonNames(properties, property, storable(typeIds(use, base)));
+                    return new JsonNames(properties, property, storable(typeIds(use, base, elements)));
                 }
                 break;
             }
@@ -75,9 +75,29 @@ final class JsonNamesReader {
                 .orElse(otherwise);
     }
 
-    /** Returns the annotated names of a field, and those that follow from its getter or its own name. */
-    List<String> properties(VariableElement field, @Nullable String getter) {
-        Stream<String> implicit = Stream.of(field.getSimpleName().toString());
+    /** Returns the names that {@code @JsonProperty} gives the members of a property. */
+    static List<String> annotated(List<Element> members) {
+        return members.stream()
+                .flatMap(member -> JsonAnnotations.value(member, "JsonProperty").stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the name of the member that Jackson detects as a getter. */
+    static Optional<String> beanGetter(List<Element> members) {
+        return members.stream()
+                .filter(member -> member instanceof ExecutableElement method
+                        && method.getParameters().isEmpty()
+                        && method.getModifiers().contains(Modifier.PUBLIC))
+                .map(method -> method.getSimpleName().toString())
+                .filter(GETTER.asMatchPredicate())
+                .findFirst();
+    }
+
+    /** Returns the annotated names of a property, and those that follow from a getter or its field, the first member. */
+    List<String> properties(List<Element> members, @Nullable String getter) {
+        Stream<String> implicit = Stream.of(members.get(0).getSimpleName().toString());
         Matcher name = GETTER.matcher(getter == null ? "" : getter);
         if (name.matches()) {
             // For getETag, Jackson 2 writes etag, and Jackson 3 keeps several leading capitals.
@@ -88,16 +108,12 @@ final class JsonNamesReader {
                             .limit(capitals.length() > 1 ? 2 : 1)
                             .map(start -> start + name.group(2)));
         }
-        return Stream.concat(PropertyNames.annotated(field, type).stream(), implicit.map(this::withStrategy))
+        return Stream.concat(annotated(members).stream(), implicit.map(this::withStrategy))
                 .distinct()
                 .toList();
     }
 
     private String withStrategy(String name) {
-        String strategy = ClassHierarchy.withSupertypes(type)
-                .flatMap(each -> JsonAnnotations.value(each, "JsonNaming").stream())
-                .findFirst()
-                .orElse("");
         return switch (strategy) {
             case "SnakeCaseStrategy" -> separate(name, "_");
             case "UpperSnakeCaseStrategy" -> separate(name, "_").toUpperCase(Locale.ROOT);
@@ -113,7 +129,7 @@ final class JsonNamesReader {
         return name.replaceAll("(?<=[^\\p{Lu}_])(?=\\p{Lu})", separator).toLowerCase(Locale.ROOT);
     }
 
-    private List<String> typeIds(String use, TypeElement base) {
+    private List<String> typeIds(String use, TypeElement base, Elements elements) {
         String binary = elements.getBinaryName(type).toString();
         if (use.endsWith("CLASS")) {
             String home = elements.getPackageOf(base).getQualifiedName() + ".";

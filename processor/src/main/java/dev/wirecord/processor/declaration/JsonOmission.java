@@ -1,0 +1,73 @@
+package dev.wirecord.processor.declaration;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.Element;
+import javax.lang.model.type.DeclaredType;
+
+/**
+ * An annotation that keeps a property out of the JSON that is written. Simple names cover other mappers too.
+ *
+ * @param annotation its name, with {@code @}
+ * @param isDirect whether the class hierarchy itself excludes the Java name. Storing such a field of a class is an error;
+ *     the other omissions are notes, because classes with them have been released
+ */
+public record JsonOmission(String annotation, boolean isDirect) {
+
+    /** Finds the omission of a field, which is the first of its members. */
+    static Optional<JsonOmission> of(ClassHierarchy owner, List<Element> members, List<String> jsonNames) {
+        Element field = members.get(0);
+        Optional<JsonOmission> ignoredType = field.asType() instanceof DeclaredType declared
+                ? JsonAnnotations.find(declared.asElement(), "JsonIgnoreType")
+                        .filter(JsonOmission::isEnabled)
+                        .map(mirror -> new JsonOmission("@JsonIgnoreType", false))
+                : Optional.empty();
+        return of(owner, members, field.getSimpleName().toString(), jsonNames).or(() -> ignoredType);
+    }
+
+    /** Finds the omission of a property that may have no field. */
+    static Optional<JsonOmission> of(ClassHierarchy owner, List<Element> members, String name, List<String> jsonNames) {
+        Stream<JsonOmission> own = members.stream()
+                .flatMap(member -> member.getAnnotationMirrors().stream()
+                        .filter(JsonOmission::omitsMember)
+                        .map(mirror -> of(mirror, owner.declares(member))));
+        Stream<JsonOmission> listed = ClassHierarchy.withSupertypes(owner.type())
+                .flatMap(type -> type.getAnnotationMirrors().stream()
+                        .filter(mirror -> ignores(mirror, name) || omitsProperty(mirror, jsonNames))
+                        .map(mirror -> of(mirror, owner.classes().contains(type) && ignores(mirror, name))));
+        return Stream.concat(own, listed).min(Comparator.comparing(omission -> !omission.isDirect));
+    }
+
+    private static JsonOmission of(AnnotationMirror mirror, boolean isDirect) {
+        return new JsonOmission("@" + JsonAnnotations.name(mirror), isDirect);
+    }
+
+    private static boolean omitsMember(AnnotationMirror mirror) {
+        return switch (JsonAnnotations.name(mirror)) {
+            case "JsonIgnore", "JsonbTransient" -> isEnabled(mirror);
+            case "JsonProperty" -> JsonAnnotations.texts(mirror, "access").contains("WRITE_ONLY");
+            default -> false;
+        };
+    }
+
+    private static boolean isEnabled(AnnotationMirror mirror) {
+        return !JsonAnnotations.texts(mirror, "value").contains("false");
+    }
+
+    /** Returns whether an annotation with a list of properties omits the one that has these names. */
+    static boolean omitsProperty(AnnotationMirror mirror, List<String> names) {
+        List<String> listed = JsonAnnotations.texts(mirror, "value");
+        return JsonAnnotations.name(mirror).equals("JsonIncludeProperties")
+                ? !listed.isEmpty() && names.stream().noneMatch(listed::contains)
+                : names.stream().anyMatch(name -> ignores(mirror, name));
+    }
+
+    private static boolean ignores(AnnotationMirror mirror, String property) {
+        return JsonAnnotations.name(mirror).equals("JsonIgnoreProperties")
+                && JsonAnnotations.texts(mirror, "value").contains(property)
+                && !JsonAnnotations.texts(mirror, "allowGetters").contains("true");
+    }
+}
