@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.teavm.backend.javascript.JSModuleType;
 import org.teavm.diagnostics.DefaultProblemTextConsumer;
 import org.teavm.diagnostics.Problem;
@@ -34,6 +35,9 @@ public final class ScriptCompiler {
         %s
         })(wirecord);
         """;
+
+    /** Matches a string literal, which stays, or the semicolon that ends a block. Those cost 500 bytes after gzip. */
+    private static final Pattern LAST_SEMICOLON = Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")|;(?=})");
 
     private ScriptCompiler() {}
 
@@ -91,6 +95,7 @@ public final class ScriptCompiler {
             throw new IllegalStateException(String.join("\n", problems));
         }
         // TeaVM wraps minified code only where no white space is needed, and the line breaks cost 2 KB after gzip.
-        return Files.readString(folder.resolve("explainer.js")).replace("\n", "");
+        String script = Files.readString(folder.resolve("explainer.js")).replace("\n", "");
+        return LAST_SEMICOLON.matcher(script).replaceAll("$1");
     }
 }
