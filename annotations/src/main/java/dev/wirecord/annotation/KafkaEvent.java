@@ -61,6 +61,17 @@ public @interface KafkaEvent {
      */
     boolean byName() default false;
 
+    /**
+     * Returns the exported schema of the event that this one is a copy of, such as {@code "orders/Order.json"}. It is a
+     * resource on the class path of the compilation, or else a file in the directory of the option {@code
+     * wirecord.schemas}. Both events must be stored {@linkplain #byName by name}; their class names need not match.
+     *
+     * <p>It is a compile error if the copy would misread or reject a value of the original, or has a field or sealed case
+     * that the original lacks. {@code @SuppressWarnings("wirecord")} on such a member allows it, for a consumer that is
+     * released first. The wire lock accepts every edit that makes a field agree with the original.
+     */
+    String copyOf() default "";
+
     /** Returns the versions that the codec reads and writes, such as {@code "1-3"}. */
     String versions() default "1";
 

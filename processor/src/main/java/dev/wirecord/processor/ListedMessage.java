@@ -1,9 +1,11 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.processor.copy.Original;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.model.MessageModel;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message, and what became of it.
@@ -11,23 +13,29 @@ import javax.lang.model.element.TypeElement;
  * @param type the record
  * @param model the message, or null when it has problems
  * @param declaration where it was written, or null when it has problems
+ * @param original the event that it is a copy of, or null
  * @param isComplete whether its codec is there, or it needs none
  * @param isPending whether its codec is sure to be there, or is not refused yet, in a later round
  */
 record ListedMessage(
-        TypeElement type, MessageModel model, MessageDeclaration declaration, boolean isComplete, boolean isPending) {
+        TypeElement type,
+        MessageModel model,
+        MessageDeclaration declaration,
+        @Nullable Original original,
+        boolean isComplete,
+        boolean isPending) {
 
     static ListedMessage read(ProcessingEnvironment environment, CompiledTypes compiled, TypeElement type) {
         MessagePipeline pipeline = new MessagePipeline(environment, compiled);
         MessageModel model = pipeline.run(type).orElse(null);
         if (model == null) {
-            return new ListedMessage(type, null, null, false, pipeline.isUnresolved());
+            return new ListedMessage(type, null, null, null, false, pipeline.isUnresolved());
         }
         boolean isComplete = model.isRetired()
                 || environment
                                 .getElementUtils()
                                 .getTypeElement(model.codecName().canonicalName())
                         != null;
-        return new ListedMessage(type, model, pipeline.declaration(), isComplete, !isComplete);
+        return new ListedMessage(type, model, pipeline.declaration(), pipeline.original(), isComplete, !isComplete);
     }
 }

@@ -13,16 +13,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param file the path of the lock, or null if there is none
  * @param mode the mode as written, which may be invalid
+ * @param base the path of an earlier lock to compare with, or null
  */
-record LockOptions(@Nullable String file, String mode) {
+record LockOptions(
+        @Nullable String file, String mode, @Nullable String base) {
 
     static final String FILE = "wirecord.lock";
     static final String MODE = "wirecord.lock.mode";
+    static final String BASE = "wirecord.lock.base";
 
     static LockOptions of(ProcessingEnvironment environment) {
         Map<String, String> options = environment.getOptions();
         // An option without a value maps to null.
-        return new LockOptions(options.get(FILE), Objects.toString(options.getOrDefault(MODE, "update"), ""));
+        String base = options.containsKey(BASE) ? Objects.toString(options.get(BASE), "") : null;
+        // A pom can pass the option in every build, with the lock itself as its default.
+        return new LockOptions(
+                options.get(FILE),
+                Objects.toString(options.getOrDefault(MODE, "update"), ""),
+                Objects.equals(base, options.get(FILE)) ? null : base);
     }
 
     /** Returns whether the file is only read, as in the modes {@code check} and {@code compare}. */
@@ -40,7 +48,9 @@ record LockOptions(@Nullable String file, String mode) {
         if (!isReadOnly() && !mode.equals("update")) {
             diagnostics.report(anchor, LockProblem.LOCK_MODE, mode);
         } else if (isReadOnly() && file == null) {
-            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, mode);
+            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, MODE, mode);
+        } else if (base != null && file == null) {
+            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, BASE, base);
         }
     }
 }

@@ -9,8 +9,10 @@ import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.diagnostic.TypeProblem;
+import dev.wirecord.processor.lock.RemovedFieldSchemas;
 import dev.wirecord.processor.lock.WireLock;
 import dev.wirecord.processor.model.ClassAccess;
+import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.util.Collections;
@@ -19,15 +21,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.Elements;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the wire lock to one compilation: decides whether the lock applies, and when it is written. */
 final class LockSession {
+
+    /** The lock of each compilation, which its processors would otherwise parse again for every event. */
+    private static final Map<Elements, RemovedFieldSchemas> REMOVED = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final ProcessingEnvironment environment;
     private final CompiledTypes compiled;
@@ -45,6 +52,15 @@ final class LockSession {
             // A method reference would load javac's API under other compilers too.
             JavacEnvironment.unwrap(environment).ifPresent(javac -> outcome = JavacOutcome.listen(javac));
         }
+    }
+
+    /** Returns the schema's attributes for the fields that an event by name has lost; none without a lock. */
+    static List<String> removedFields(ProcessingEnvironment environment, MessageModel event, SourceAnchor anchor) {
+        String file = LockOptions.of(environment).file();
+        return file == null
+                ? List.of()
+                : REMOVED.computeIfAbsent(environment.getElementUtils(), key -> new RemovedFieldSchemas(file, anchor))
+                        .attributes(event);
     }
 
     /** Registers the classes of a round, which must compile before the lock is written. */
@@ -73,6 +89,9 @@ final class LockSession {
         WireLock found = new WireLock(file, anchor, diagnostics);
         if (applies(found.records(), output)) {
             lock = found;
+            if (options.base() != null) {
+                found.compareWith(options.base());
+            }
             // As in the provider, a recompiled message takes the key from a class left by an earlier compilation.
             Predicate<String> keepsBlock = record -> message(record)
                     .filter(type -> compiled.has(type) || !output.has(type))
@@ -118,6 +137,7 @@ final class LockSession {
             lock.add(
                     message.model(),
                     message.declaration(),
+                    message.original() == null ? null : message.original().body(),
                     Math.min(own, limit),
                     name -> environment.getElementUtils().getTypeElement(name) != null,
                     this::initializer);

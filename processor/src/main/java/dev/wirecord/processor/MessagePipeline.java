@@ -2,18 +2,26 @@ package dev.wirecord.processor;
 
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaStruct;
+import dev.wirecord.logical.Events;
+import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.processor.check.MessageChecks;
 import dev.wirecord.processor.check.ModelFactory;
+import dev.wirecord.processor.copy.CopyCheck;
+import dev.wirecord.processor.copy.Original;
 import dev.wirecord.processor.declaration.DeclarationReader;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.ClassProblem;
+import dev.wirecord.processor.diagnostic.CopyProblem;
 import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -21,20 +29,24 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
+import org.jspecify.annotations.Nullable;
 
 /** From an annotated type to the model, or to the problems that stand between them. */
 final class MessagePipeline {
 
+    private final ProcessingEnvironment environment;
     private final Elements elements;
     private final Types types;
     private final CompiledTypes compiled;
     private final Diagnostics diagnostics = new Diagnostics();
     private MessageDeclaration declaration;
     private Set<TypeElement> records = Set.of();
+    private @Nullable Original original;
     private boolean unresolved;
     private boolean awaitsLombok;
 
     MessagePipeline(ProcessingEnvironment environment, CompiledTypes compiled) {
+        this.environment = environment;
         this.compiled = compiled;
         this.elements = environment.getElementUtils();
         this.types = environment.getTypeUtils();
@@ -54,7 +66,46 @@ final class MessagePipeline {
         if (!unresolved) {
             MessageChecks.check(declaration, diagnostics);
         }
-        return isGood() ? Optional.of(ModelFactory.message(declaration)) : Optional.empty();
+        if (!isGood()) {
+            return Optional.empty();
+        }
+        MessageModel model = ModelFactory.message(declaration);
+        declaration.copyOf().ifPresent(file -> checkCopy(file, model));
+        return isGood() ? Optional.of(withAttributes(model)) : Optional.empty();
+    }
+
+    private void checkCopy(Located<String> file, MessageModel model) {
+        if (!declaration.isByName()) {
+            diagnostics.report(
+                    file.anchor(),
+                    CopyProblem.COPY_BY_POSITION,
+                    declaration.body().className().simpleName() + " is stored by position");
+            return;
+        }
+        original = new OriginalFiles(environment).read(file, diagnostics).orElse(null);
+        if (original != null) {
+            new CopyCheck(original, compiled::has, diagnostics).check(declaration, model.schema());
+        }
+    }
+
+    /** Adds what the schema takes from other files: the name of the original, and the removed fields. */
+    private MessageModel withAttributes(MessageModel model) {
+        if (!declaration.isByName()) {
+            return model;
+        }
+        List<String> attributes = new ArrayList<>();
+        if (original != null) {
+            attributes.add(Events.COPY_OF + original.name());
+        }
+        attributes.addAll(
+                LockSession.removedFields(environment, model, declaration.body().anchor()));
+        return model.withAbout(MessageAbout.withAttributes(model.schema().about(), attributes));
+    }
+
+    /** Returns the event that the message is a copy of, or null. */
+    @Nullable
+    Original original() {
+        return original;
     }
 
     /** Declares, checks and models a record that occurs in messages; empty as for {@link #run}. */

@@ -67,7 +67,7 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(PROVIDER_OPTION, LockOptions.FILE, LockOptions.MODE, ExportSession.OPTION);
+        return Set.of(PROVIDER_OPTION, LockOptions.FILE, LockOptions.MODE, LockOptions.BASE, ExportSession.OPTION);
     }
 
     @Override

@@ -30,6 +30,7 @@ class ArchitectureTest {
         "conversion,  conversation logical schema type",
         "model,       schema processor.conversion",
         "emit,        annotation logical schema codec conversation processor.conversion processor.model",
+        "copy,        logical schema processor.declaration processor.check processor.schemas processor.diagnostic",
         "lock,        logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "diagnostic,  ''",
     })

@@ -60,7 +60,8 @@ public final class SchemaPrinter {
     private static String print(MessageSchema message, String firstAboutPrefix) {
         SchemaPrinter printer = new SchemaPrinter(message, /* isForDisplay= */ false);
         printer.nextAboutPrefix = firstAboutPrefix;
-        printer.message(message);
+        // Earlier releases would take the attributes in a comment for documentation.
+        printer.message(message, MessageAbout.withAttributes(message.about(), List.of()));
         return printer.out.toString();
     }
 
@@ -71,7 +72,7 @@ public final class SchemaPrinter {
     public static List<SchemaLine> lines(MessageSchema message) {
         SchemaPrinter printer = new SchemaPrinter(message, /* isForDisplay= */ true);
         printer.owns(null);
-        printer.message(message);
+        printer.message(message, MessageAbout.documentation(message));
         List<SchemaLine> lines = new ArrayList<>();
         int end = 0;
         for (String line : printer.out.toString().split("\n")) {
@@ -87,7 +88,7 @@ public final class SchemaPrinter {
         owners.put(out.length(), Optional.ofNullable(field));
     }
 
-    private void message(MessageSchema message) {
+    private void message(MessageSchema message, String about) {
         List<String> attributes = new ArrayList<>();
         if (message.apiKey() != MessageSchema.NO_API_KEY) {
             attributes.add("\"apiKey\": " + message.apiKey());
@@ -98,7 +99,6 @@ public final class SchemaPrinter {
                     + message.listeners().stream().map(JsonText::quoted).collect(Collectors.joining(", ", "[", "]")));
         }
         attributes.add(text("name", message.name()));
-        String about = isForDisplay ? MessageAbout.documentation(message) : message.about();
         attributes.add(comments(about) + text("validVersions", message.versions()));
         // Kafka's generator rejects the attribute on other message types.
         if (message.latestVersionUnstable() && message.type() == MessageType.REQUEST) {

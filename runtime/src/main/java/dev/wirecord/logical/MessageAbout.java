@@ -2,6 +2,7 @@ package dev.wirecord.logical;
 
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ public final class MessageAbout {
     // Exported schemas and compiled codecs contain these, so they must not change.
     private static final String EVENT = "[wirecord: event]";
     private static final String DRAFT = "[wirecord: draft=";
+    private static final String ATTRIBUTES = "[wirecord: attributes ";
 
     private MessageAbout() {}
 
@@ -28,6 +30,31 @@ public final class MessageAbout {
         return markers.isEmpty() ? text : (Marker.prefix(text, About.MAX_BYTES) + markers).strip();
     }
 
+    /** Returns the attributes that only a {@link MessageMarker} has in a schema file, such as {@code copy-of=Order}. */
+    public static List<String> attributes(String about) {
+        String text = withoutLastMarker(about, isEvent(about));
+        text = withoutLastMarker(text, draftAtEnd(text).isPresent());
+        if (!endsWithAttributes(text)) {
+            return List.of();
+        }
+        List<String> words = Marker.words(text.substring(text.lastIndexOf('[')));
+        return words.subList(1, words.size());
+    }
+
+    /**
+     * Replaces the attributes. They precede the other markers, which earlier releases expect at the end.
+     *
+     * @param attributes words without spaces and brackets
+     */
+    public static String withAttributes(String about, List<String> attributes) {
+        if (attributes.equals(attributes(about))) {
+            return about;
+        }
+        String line = attributes.isEmpty() ? "" : "\n" + ATTRIBUTES + String.join(" ", attributes) + "]";
+        String documentation = Marker.prefix(withoutMarkers(about), About.MAX_BYTES - Marker.bytes(line));
+        return (documentation + line + "\n" + write("", draft(about), isEvent(about))).strip();
+    }
+
     /** Returns whether the message was declared with {@code @KafkaEvent}. */
     public static boolean isEvent(String about) {
         return about.endsWith(EVENT);
@@ -35,8 +62,7 @@ public final class MessageAbout {
 
     /** Returns the draft version, or {@link Versions#NONE}; empty if the text has no marker, as in earlier releases. */
     public static Optional<Versions> draft(String about) {
-        String text = about.endsWith(EVENT) ? withoutLastMarker(about) : about;
-        return draftAtEnd(text);
+        return draftAtEnd(withoutLastMarker(about, isEvent(about)));
     }
 
     /** Returns the message's documentation without the markers. */
@@ -59,13 +85,18 @@ public final class MessageAbout {
 
     private static String withoutMarkers(String about) {
         String text = about;
-        while (text.endsWith(EVENT) || draftAtEnd(text).isPresent()) {
-            text = withoutLastMarker(text);
+        while (text.endsWith(EVENT) || draftAtEnd(text).isPresent() || endsWithAttributes(text)) {
+            text = withoutLastMarker(text, true);
         }
         return text;
     }
 
-    private static String withoutLastMarker(String text) {
-        return text.substring(0, text.lastIndexOf('[')).strip();
+    private static boolean endsWithAttributes(String text) {
+        int start = text.lastIndexOf('[');
+        return text.startsWith(ATTRIBUTES, start) && text.indexOf(']', start) == text.length() - 1;
+    }
+
+    private static String withoutLastMarker(String text, boolean hasMarker) {
+        return hasMarker ? text.substring(0, text.lastIndexOf('[')).strip() : text;
     }
 }

@@ -36,6 +36,9 @@ public final class MessageMarker {
         return START
                 + MessageAbout.draft(about).map(draft -> " " + DRAFT + draft).orElse("")
                 + (MessageAbout.isEvent(about) ? " " + EVENT : "")
+                + MessageAbout.attributes(about).stream()
+                        .map(attribute -> " " + attribute)
+                        .collect(Collectors.joining())
                 + "]";
     }
 
@@ -45,12 +48,14 @@ public final class MessageMarker {
             return comments;
         }
         List<String> words = Marker.words(marker);
-        return withFacts(
+        String about = withFacts(
                 comments,
                 words.stream()
                         .map(word -> ANY_MARKER + word + "]")
                         .filter(MessageMarker::isFact)
                         .toList());
+        return MessageAbout.withAttributes(
+                about, words.stream().filter(MessageMarker::isAttribute).toList());
     }
 
     /** Returns the message's {@code about} from the comments of a schema without a marker, wherever their facts are. */
@@ -65,6 +70,10 @@ public final class MessageMarker {
                 .flatMap(fact -> MessageAbout.draft(fact).stream())
                 .reduce((earlier, later) -> later);
         return MessageAbout.write(documentation.strip(), draft, facts.stream().anyMatch(MessageAbout::isEvent));
+    }
+
+    private static boolean isAttribute(String word) {
+        return (word.startsWith(Events.COPY_OF) || word.startsWith(RemovedFields.ATTRIBUTE)) && word.indexOf('[') < 0;
     }
 
     private static boolean isFact(String line) {

@@ -9,5 +9,8 @@ public final class Tags {
      */
     public static final int FIRST_SPARSE = 100;
 
+    /** The lowest tag that is derived from a name, and the lowest unsigned varint with three bytes. */
+    public static final int FIRST_DERIVED = 1 << 14;
+
     private Tags() {}
 }

@@ -71,8 +71,12 @@ public final class ModelFactory {
                 message.type().value() == MessageType.REQUEST
                         && message.latestVersionUnstable().value(),
                 body.schema(),
-                MessageAbout.write(
-                        message.body().about(), statedDraft(message, versions, draft), hasEventMarker(message)));
+                MessageAbout.withAttributes(
+                        MessageAbout.write(
+                                message.body().about(), statedDraft(message, versions, draft), hasEventMarker(message)),
+                        message.isImported()
+                                ? MessageAbout.attributes(message.body().about())
+                                : List.of()));
         return new MessageModel(schema, body, versions.subtract(draft).orElseThrow());
     }
 

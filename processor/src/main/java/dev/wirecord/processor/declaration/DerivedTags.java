@@ -11,7 +11,7 @@ import java.util.zip.CRC32;
 public final class DerivedTags {
 
     // The range of unsigned varints with three bytes.
-    private static final int FIRST = 1 << 14;
+    private static final int FIRST = Tags.FIRST_DERIVED;
     private static final int COUNT = (1 << 21) - FIRST;
 
     private DerivedTags() {}

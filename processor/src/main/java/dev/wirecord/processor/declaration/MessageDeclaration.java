@@ -1,8 +1,10 @@
 package dev.wirecord.processor.declaration;
 
+import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.schema.MessageType;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A record with {@code @KafkaMessage} or {@code @KafkaEvent}, as written.
@@ -36,6 +38,13 @@ public record MessageDeclaration(
     /** Returns whether the message is an event whose fields have been given the tags of their names. */
     public boolean isByName() {
         return body.element() != null && MessageAnnotations.isByName(body.element());
+    }
+
+    /** Returns the schema file of the event that this one is a copy of. */
+    public Optional<Located<String>> copyOf() {
+        return Optional.ofNullable(body.element())
+                .map(event -> AnnotationReader.of(event, KafkaEvent.class).text("copyOf", ""))
+                .filter(file -> !file.value().isEmpty());
     }
 
     /** Returns whether Kafka's generator adds a suffix to the class of such a message, so that a struct may have its name. */

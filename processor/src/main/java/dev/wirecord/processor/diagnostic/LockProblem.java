@@ -49,6 +49,14 @@ public enum LockProblem implements ProblemType {
             "%s is retired, so it is written as its default, but released programs reject that value for \"%s\". Give it a `defaultValue` that they accept, or move it back. %s."),
     LOCK_JAVA_TYPE(
             "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`. %s."),
+    LOCK_BASE_CHANGED(
+            "%s has %s in %s, but the wire lock now has %s, probably after a revert. Restore the lock from that file, and compile. The lock then remembers what was deployed, or shows how to make the edit."),
+    LOCK_BASE_UNLOCKED(
+            Kind.NOTE,
+            "%s has versions %s in %s, but the wire lock now has %s. If this is a revert or a rename and not a deliberate removal, restore its block: a later edit could give the same versions another layout."),
+    LOCK_COPY_CORRECTED(
+            Kind.NOTE,
+            "%s agrees with its original, so the wire lock accepts the change of %s. Values that this copy itself has written with the earlier declaration may be unreadable."),
     LOCK_RENAMED(
             Kind.NOTE,
             "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and %s."),
@@ -119,7 +127,7 @@ public enum LockProblem implements ProblemType {
             "Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file from version control."),
     LOCK_MODE(
             "wirecord.lock.mode must be \"update\", \"check\" or \"compare\", but was \"%s\". Correct the option, or remove it."),
-    LOCK_OPTION_MISSING("wirecord.lock.mode is \"%s\", but no wire lock is configured. Pass `-Awirecord.lock=<file>`."),
+    LOCK_OPTION_MISSING("%s is \"%s\", but no wire lock is configured. Pass `-Awirecord.lock=<file>`."),
     LOCK_OUT_OF_DATE("The wire lock %s %s. Compile without `-Awirecord.lock.mode=check`, and commit the file."),
     LOCK_MISSING(
             "The wire lock %s does not exist, so there is nothing to compare with. Restore it from version control or, if nothing is released yet, create it as an empty file."),

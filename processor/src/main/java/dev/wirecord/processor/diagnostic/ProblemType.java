@@ -5,7 +5,7 @@ import javax.tools.Diagnostic.Kind;
 
 /** A diagnostic that the processor can report. Each subject has an enum of them. */
 public sealed interface ProblemType
-        permits Problem, ClassProblem, ExportProblem, LockProblem, ReleaseProblem, TypeProblem {
+        permits Problem, ClassProblem, CopyProblem, ExportProblem, LockProblem, ReleaseProblem, TypeProblem {
 
     /** Returns the name of the enum constant. */
     String name();

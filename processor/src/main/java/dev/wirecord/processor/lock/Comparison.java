@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * What the checks of one message share.
  *
  * @param locked the message's block
+ * @param mayBeCopy whether the message is an event by name that does not name an original
  * @param added the versions that this build adds or changes, whose new fields get their notes now
  * @param draft the draft that programs may have been built with, or none
  * @param onDraftConflict reports an edit that is safe in the locked versions, but not together with that draft
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  */
 record Comparison(
         LockedMessage locked,
+        boolean mayBeCopy,
         Versions added,
         Versions draft,
         Runnable onDraftConflict,
@@ -42,7 +44,16 @@ record Comparison(
     /** Returns a copy that reports to other diagnostics. */
     Comparison reportingTo(Diagnostics other) {
         return new Comparison(
-                locked, added, draft, onDraftConflict, advice, restoreAdvice, classExists, initializers, other);
+                locked,
+                mayBeCopy,
+                added,
+                draft,
+                onDraftConflict,
+                advice,
+                restoreAdvice,
+                classExists,
+                initializers,
+                other);
     }
 
     /** Returns whether the fields of a struct are identified by name. */
@@ -61,7 +72,10 @@ record Comparison(
      * @param affected the versions that the edit changes
      */
     void reject(SourceAnchor anchor, Versions affected, LockProblem problem, Object... facts) {
-        Object[] all = Stream.concat(Stream.of(facts), Stream.of(advice.startAgain(affected)))
+        String forCopy = mayBeCopy
+                ? "If this corrects a copy of another service's event, name the original with `copyOf` instead. "
+                : "";
+        Object[] all = Stream.concat(Stream.of(facts), Stream.of(forCopy + advice.startAgain(affected)))
                 .toArray();
         diagnostics.report(anchor, problem, all);
     }

@@ -128,6 +128,7 @@ final class LockCheck {
         Versions versions = locked.versions();
         Comparison comparison = new Comparison(
                 locked,
+                locked.isByName() && declaration.copyOf().isEmpty(),
                 added,
                 lastDraft,
                 () -> conflictsWithDraft = true,

@@ -1,5 +1,12 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.LockProblem;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -19,7 +26,21 @@ record LockFile(
     /** The format of a file with an event by name. Its other blocks are those of {@link #FORMAT}. */
     static final int FORMAT_BY_NAME = 4;
 
-    static LockFile empty() {
+    /** Reads a file. It counts as empty if it is missing, or after its problem has been reported at the anchor. */
+    static LockFile read(String file, SourceAnchor anchor, Diagnostics diagnostics) {
+        try {
+            Path path = Path.of(file);
+            return Files.exists(path) ? LockParser.parse(LockEncoding.decode(Files.readAllBytes(path))) : empty();
+        } catch (LockFault e) {
+            diagnostics.report(anchor, e.problem(), Path.of(file).getFileName(), e.line(), e.what());
+        } catch (IOException | InvalidPathException e) {
+            diagnostics.report(
+                    anchor, LockProblem.LOCK_FILE, file, "read", e.getClass().getSimpleName());
+        }
+        return empty();
+    }
+
+    private static LockFile empty() {
         return new LockFile(new TreeMap<>(), new TreeMap<>(), false);
     }
 }

@@ -77,6 +77,18 @@ record LockedField(
         return tag != FieldSchema.NO_TAG;
     }
 
+    /** Compares the identity in an event by name: the tag, or the name of an untagged member of a synthetic struct. */
+    boolean isIdentifiedBy(int otherTag, String otherName) {
+        return tag == otherTag && (hasTag() || name.equals(otherName));
+    }
+
+    /** Finds the same field among those of a struct in an event by name. */
+    Optional<LockedField> findIn(List<LockedField> others) {
+        return others.stream()
+                .filter(other -> isIdentifiedBy(other.tag, other.name))
+                .findFirst();
+    }
+
     /** The versions in which the field is at its place between others; empty or a range, as tagged versions are open. */
     Versions positional() {
         return versions.subtract(tagged).orElse(versions);

@@ -27,6 +27,10 @@ record LockedMeaning(
         Versions fallback,
         String absent) {
 
+    /** The meaning of a plain field. */
+    static final LockedMeaning NONE =
+            new LockedMeaning(Kind.PLAIN, new TreeMap<>(), new TreeSet<>(), Set.of(), Versions.NONE, "");
+
     /** Returns whether a kind is a meaning. The others follow from the layout, or are {@link JavaFacts}. */
     static boolean isRecorded(Kind kind) {
         return switch (kind.category()) {

@@ -73,6 +73,10 @@ record LockedMessage(
                 LockedField.inFormat(fields, earlier));
     }
 
+    LockedMessage withFields(List<LockedField> newFields) {
+        return new LockedMessage(record, api, versions, flexible, format, keepsTags, newFields);
+    }
+
     LockedMessage withRecord(String name) {
         return new LockedMessage(name, api, versions, flexible, format, keepsTags, fields);
     }

@@ -88,7 +88,7 @@ final class RemovedFieldCheck {
     }
 
     /** A field that keeps its tag can be renamed to the name of a removed one, but names in the lock must differ. */
-    private static LockedField withUnusedName(LockedField field, List<LockedField> now) {
+    static LockedField withUnusedName(LockedField field, List<LockedField> now) {
         boolean isTaken = now.stream().anyMatch(each -> each.name().equals(field.name()));
         return isTaken ? field.withName(field.name() + "_" + field.tag()) : field;
     }

@@ -7,10 +7,10 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A lock's file in one compilation. What is in it and not in the compilation stays in it; new messages and versions are
@@ -33,6 +34,7 @@ public final class WireLock {
     private final SortedMap<String, LockedMessage> locked;
     private final TreeMap<String, LockedMessage> updated;
     private final TreeMap<String, LockedMessage> drafts;
+    private @Nullable BaseLock base;
 
     /**
      * Reads the lock, which is empty when there is no file.
@@ -43,10 +45,15 @@ public final class WireLock {
         this.file = file;
         this.anchor = anchor;
         this.diagnostics = diagnostics;
-        this.stored = read();
+        this.stored = LockFile.read(file, anchor, diagnostics);
         this.locked = stored.blocks();
         this.updated = new TreeMap<>(locked);
         this.drafts = new TreeMap<>(stored.drafts());
+    }
+
+    /** Compares the messages that are added from now on with an earlier lock too. */
+    public void compareWith(String baseFile) {
+        base = new BaseLock(baseFile, anchor, diagnostics);
     }
 
     /** The records whose messages are locked. */
@@ -81,6 +88,7 @@ public final class WireLock {
     /**
      * Compares a message with the lock, and adds its new stable versions and its draft.
      *
+     * @param original the fields of the event that the message is a copy of, or null
      * @param highestStable the last version to add; higher versions that are already locked stay locked
      * @param classExists tests a canonical class name, to tell a renamed adapter from a replaced one
      * @param initializers looks up what the source assigns to a field of a class
@@ -88,6 +96,7 @@ public final class WireLock {
     public void add(
             MessageModel message,
             MessageDeclaration declaration,
+            @Nullable StructSchema original,
             int highestStable,
             Predicate<String> classExists,
             Function<FieldDeclaration, Initializer> initializers) {
@@ -105,6 +114,17 @@ public final class WireLock {
                 classExists,
                 initializers);
         LockedMessage before = updated.get(record);
+        if (before != null && original != null) {
+            CopyCorrections corrections = new CopyCorrections(before, declared, original);
+            before = corrections.block();
+            if (!corrections.paths().isEmpty()) {
+                diagnostics.report(
+                        declaration.body().anchor(),
+                        LockProblem.LOCK_COPY_CORRECTED,
+                        declaration.body().className().simpleName(),
+                        String.join(", ", corrections.paths()));
+            }
+        }
         if (before != null) {
             // The fields of a draft that has not changed have had their notes.
             Versions added = (draft.equals(lastDraft) ? stable : declared.versions())
@@ -113,6 +133,14 @@ public final class WireLock {
             check.checkNewVersions(before, stable, diagnostics);
         } else if (!stable.isNone()) {
             updated.put(record, LockedLayouts.clipped(declared, stable));
+        }
+        if (base != null && diagnostics.isClean()) {
+            base.check(
+                    message,
+                    updated.getOrDefault(record, LockedLayouts.clipped(declared, Versions.NONE)),
+                    updated.keySet(),
+                    block -> original == null ? block : new CopyCorrections(block, declared, original).block(),
+                    declaration.body().anchor());
         }
         if (lastDraft != null) {
             check.checkDraft(lastDraft, diagnostics);
@@ -152,6 +180,9 @@ public final class WireLock {
         updated.keySet().stream()
                 .filter(isGone)
                 .forEach(record -> diagnostics.report(anchor, LockProblem.LOCK_MESSAGE_GONE, record, name()));
+        if (base != null && diagnostics.isClean()) {
+            base.noteDeleted(updated.keySet(), anchor);
+        }
         return diagnostics;
     }
 
@@ -221,20 +252,5 @@ public final class WireLock {
 
     private Path name() {
         return Path.of(file).getFileName();
-    }
-
-    private LockFile read() {
-        try {
-            Path path = Path.of(file);
-            return Files.exists(path)
-                    ? LockParser.parse(LockEncoding.decode(Files.readAllBytes(path)))
-                    : LockFile.empty();
-        } catch (LockFault e) {
-            diagnostics.report(anchor, e.problem(), name(), e.line(), e.what());
-        } catch (IOException | InvalidPathException e) {
-            diagnostics.report(
-                    anchor, LockProblem.LOCK_FILE, file, "read", e.getClass().getSimpleName());
-        }
-        return LockFile.empty();
     }
 }

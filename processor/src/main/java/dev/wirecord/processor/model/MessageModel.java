@@ -23,6 +23,23 @@ public record MessageModel(MessageSchema schema, StructModel body, Versions stab
         return body.generatedName("Codec");
     }
 
+    /** Returns the model with another {@code about} text for the message. */
+    public MessageModel withAbout(String about) {
+        return new MessageModel(
+                new MessageSchema(
+                        schema.name(),
+                        schema.type(),
+                        schema.apiKey(),
+                        schema.versions(),
+                        schema.flexible(),
+                        schema.listeners(),
+                        schema.latestVersionUnstable(),
+                        schema.body(),
+                        about),
+                body,
+                stableVersions);
+    }
+
     /** Whether the message has no version left: its API is known, and nothing reads or writes it. */
     public boolean isRetired() {
         return schema.versions().isNone();

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Finds the word that was meant. */
-final class NearWords {
+public final class NearWords {
 
     /** As many letters may be wrong, missing or too many. */
     private static final int FARTHEST = 2;
@@ -14,7 +14,7 @@ final class NearWords {
     private NearWords() {}
 
     /** The known word that is nearest, capitals aside; empty where none is near. */
-    static Optional<String> of(String word, Collection<String> known) {
+    public static Optional<String> of(String word, Collection<String> known) {
         return known.stream()
                 .filter(each -> distance(word, each) <= Math.min(FARTHEST, each.length() / 2))
                 .min(Comparator.comparingInt((String each) -> distance(word, each))

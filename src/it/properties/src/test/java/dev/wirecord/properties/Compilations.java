@@ -8,6 +8,7 @@ import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.json.AsJson;
+import dev.wirecord.processor.CodecProcessor;
 import dev.wirecord.processor.ProviderProcessor;
 import dev.wirecord.processor.SchemasProcessor;
 import java.io.File;
@@ -45,8 +46,17 @@ final class Compilations {
 
     /** Runs only the processor that checks the wire lock, which is much faster than generating and compiling codecs. */
     static Compilation checkLock(List<JavaFileObject> sources, String... options) {
+        return processOnly(new ProviderProcessor(), sources, options);
+    }
+
+    /** Runs only the processor that checks the declarations and generates their codecs, which are not compiled. */
+    static Compilation checkCodecs(List<JavaFileObject> sources, String... options) {
+        return processOnly(new CodecProcessor(), sources, options);
+    }
+
+    private static Compilation processOnly(Processor processor, List<JavaFileObject> sources, String... options) {
         return Compiler.javac()
-                .withProcessors(new ProviderProcessor())
+                .withProcessors(processor)
                 .withClasspath(CLASS_PATH)
                 .withOptions(Stream.concat(Stream.of("-proc:only"), Stream.of(options))
                         .toArray())

@@ -117,6 +117,11 @@ class EvolutionTest {
         Cases.check(1, each -> new NamedHistories(each, folder).check());
     }
 
+    @Test
+    void aCopyThatItsCheckAcceptsReadsEveryGenerationRight() {
+        Cases.check(1, each -> new CheckedCopies(each, folder).check());
+    }
+
     private void checkAdvice(Case each) throws IOException, ReflectiveOperationException {
         String removed = "name9000";
         String added = "name9001";

@@ -6,6 +6,7 @@ import dev.wirecord.json.internal.WriteRanges;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.RemovedFields;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
@@ -50,8 +51,11 @@ final class SinkMappings {
     Mapping body() {
         // Sinks that check schema compatibility require a version.
         int highest = message.versions().highest();
-        SchemaBuilder builder = SchemaBuilder.struct()
-                .version(config.versionCountsTags() ? highest * TAGS_PER_VERSION + countTags(message.body()) : highest);
+        // Removed fields count too, so that the version never falls.
+        int version = config.versionCountsTags()
+                ? highest * TAGS_PER_VERSION + countTags(RemovedFields.restore(message))
+                : highest;
+        SchemaBuilder builder = SchemaBuilder.struct().version(version);
         return struct(builder, message.body(), LogicalType.PLAIN, /* isOptional= */ false, /* isBody= */ true);
     }
 

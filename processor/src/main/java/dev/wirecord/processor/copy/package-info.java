@@ -1,0 +1,5 @@
+/**
+ * Compares an event that has {@code copyOf} with the exported schema of its original. {@code Original} reads that file,
+ * {@code StoredTypes} decides which type reads which, and {@code CopyCheck} reports each member that disagrees.
+ */
+package dev.wirecord.processor.copy;

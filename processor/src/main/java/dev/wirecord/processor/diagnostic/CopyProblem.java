@@ -1,0 +1,44 @@
+package dev.wirecord.processor.diagnostic;
+
+import javax.tools.Diagnostic.Kind;
+
+/** The diagnostics of an event with {@code copyOf}. */
+public enum CopyProblem implements ProblemType {
+    COPY_FILE_MISSING(
+            "%s is neither on the class path nor in the directory of `-Awirecord.schemas`. Export it in the producer's build with `-Awirecord.export=<directory>`, and add the jar or the directory that contains it."),
+    COPY_BY_POSITION(
+            "copyOf requires events that are stored by name, but %s. Both events need `byName = true`, and the producer exports its schema with `-Awirecord.export=<directory>`. To read an event by position, share its declaration."),
+    COPY_OF_COPY(
+            "%s was exported from a copy of %s, possibly from this one. Name the producer's schema, with a directory that no other module uses, as in `copyOf = \"orders/%2$s.json\"`."),
+    COPY_TYPE("%s is %s, which does not read every value of %s, the type of %s in %s. Use the original's type."),
+    COPY_MEMBER_MISSING(
+            "%s is not in %s, so it would always be missing. %s. If the producer will add it later, put `@SuppressWarnings(\"wirecord\")` on it."),
+    COPY_REJECTS("%s would reject %s, which %s has. %s."),
+    COPY_CODE("%s would read %s of %s as %s, because both have code %s. Use the original's names and codes."),
+    COPY_FIELD_REMOVED(
+            Kind.NOTE,
+            "%s was removed from %s, so it is missing from new values. Remove it once you need no earlier value."),
+    COPY_COMPILED_MEMBER(Kind.NOTE, "%s of %s is not in %s, so it is missing until the producer adds it. %s.");
+
+    private final Kind kind;
+    private final String template;
+
+    CopyProblem(String template) {
+        this(Kind.ERROR, template);
+    }
+
+    CopyProblem(Kind kind, String template) {
+        this.kind = kind;
+        this.template = template;
+    }
+
+    @Override
+    public Kind kind() {
+        return kind;
+    }
+
+    @Override
+    public String template() {
+        return template;
+    }
+}

@@ -1,0 +1,172 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.LockProblem;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.schema.Versions;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Compares a block with the same block of an earlier lock. Any number of builds may lie between them, and each has checked
+ * its own edit, so this checks only that the lock has not forgotten anything, as it does after a revert.
+ */
+final class BaseCheck {
+
+    private final String base;
+    private final SourceAnchor anchor;
+    private final Diagnostics diagnostics;
+    private final LockedMessage before;
+    private final LockedMessage now;
+
+    /** Creates a check; {@code base} is the name of the earlier lock. */
+    BaseCheck(String base, LockedMessage before, LockedMessage now, SourceAnchor anchor, Diagnostics diagnostics) {
+        this.base = base;
+        this.before = before;
+        this.now = now;
+        this.anchor = anchor;
+        this.diagnostics = diagnostics;
+    }
+
+    void check() {
+        Versions common = before.versions().intersect(now.versions());
+        if (!before.versions().isNone() && !now.versions().contains(before.versions())) {
+            diagnostics.report(
+                    anchor, LockProblem.LOCK_BASE_UNLOCKED, now.record(), before.versions(), base, now.versions());
+        }
+        if (common.isNone()) {
+            return;
+        }
+        boolean hasSameApi = before.api().equals(now.api())
+                || (before.differsInAnnotation(now) && before.isByName() == now.isByName());
+        if (!hasSameApi
+                || !before.flexible().intersect(common).equals(now.flexible().intersect(common))) {
+            report(
+                    now.record(),
+                    before.api() + ", flexible " + before.flexible(),
+                    now.api() + ", flexible " + now.flexible());
+            return;
+        }
+        for (int version = common.lowest(); version <= common.highest(); version++) {
+            compare(before.fields(), now.fields(), new Place(now.record(), version, common, false));
+        }
+    }
+
+    /**
+     * A struct in one version.
+     *
+     * @param versions all compared versions in which it exists
+     * @param isOmittable whether its default can be read in place of a value
+     */
+    private record Place(String path, int version, Versions versions, boolean isOmittable) {}
+
+    private void compare(List<LockedField> earlier, List<LockedField> later, Place place) {
+        List<LockedField> positional = positional(earlier, place.version());
+        List<LockedField> others = positional(later, place.version());
+        if (!hasSameOrder(names(positional), names(others))) {
+            report(place.path(), "untagged " + names(positional), "untagged " + names(others));
+        } else {
+            for (int i = 0; i < positional.size(); i++) {
+                compare(positional.get(i), others.get(i), place);
+            }
+        }
+        for (LockedField field : earlier) {
+            if (field.tagged().contains(place.version())) {
+                later.stream()
+                        .filter(each ->
+                                each.tag() == field.tag() && each.tagged().contains(place.version()))
+                        .findFirst()
+                        .ifPresentOrElse(
+                                other -> compare(field, other, place),
+                                () -> report(place.path(), quoted(field), "no such tag"));
+            }
+        }
+    }
+
+    private void compare(LockedField field, LockedField other, Place place) {
+        int version = place.version();
+        boolean usesDefault = place.isOmittable()
+                || field.facts().retired()
+                || !field.positional().contains(place.versions());
+        boolean becameText = field.type().replace("string", "bytes").equals(other.type())
+                && other.meaning().kind() == Kind.TEXT;
+        boolean reusesRetired = field.facts().retired()
+                && !other.facts().retired()
+                && !other.facts().has(Trait.REMOVED)
+                && !field.name().equals(other.name());
+        boolean isSame = !reusesRetired
+                && (field.type().equals(other.type()) || becameText)
+                && field.nullable().contains(version) == other.nullable().contains(version)
+                && isCompact(field, version) == isCompact(other, version)
+                && (!usesDefault || field.defaultText().equals(other.defaultText()))
+                && keepsMeaning(field.meaning(), other.meaning());
+        if (!isSame) {
+            report(place.path(), quoted(field), quoted(other));
+            return;
+        }
+        String path = place.path() + "." + field.name();
+        lostConstant(field.meaning(), other.meaning())
+                .ifPresent(constant -> report(path, constant, "no such constant"));
+        compare(
+                field.fields(),
+                other.fields(),
+                new Place(
+                        path,
+                        version,
+                        place.versions().intersect(field.versions()),
+                        usesDefault && !field.isEmptyByDefault()));
+    }
+
+    private boolean isCompact(LockedField field, int version) {
+        return before.flexible().contains(version)
+                && Objects.requireNonNullElse(field.flexible(), Versions.ALL).contains(version);
+    }
+
+    /** Relies on the lock keeping a meaning after the declaration has returned to the plain type. */
+    private static boolean keepsMeaning(LockedMeaning earlier, LockedMeaning later) {
+        return (earlier.kind() == Kind.PLAIN || earlier.kind() == later.kind())
+                && (earlier.absent().isEmpty() || earlier.absent().equals(later.absent()));
+    }
+
+    /** Returns a constant or case that is gone, or has another code. One that keeps its code may have been renamed. */
+    private static Optional<String> lostConstant(LockedMeaning earlier, LockedMeaning later) {
+        return earlier.codes().entrySet().stream()
+                .filter(code -> !code.getValue().equals(later.codes().get(code.getKey()))
+                        && (!later.codes().containsKey(code.getKey())
+                                || later.codes().containsValue(code.getValue())
+                                || earlier.reserved().contains(code.getValue())))
+                .map(code -> code.getKey() + " = " + code.getValue())
+                .findFirst()
+                .or(() -> earlier.names().stream()
+                        .filter(name -> !later.names().contains(name))
+                        .findFirst());
+    }
+
+    private static List<LockedField> positional(List<LockedField> fields, int version) {
+        return fields.stream()
+                .filter(field -> field.positional().contains(version))
+                .toList();
+    }
+
+    private static List<String> names(List<LockedField> fields) {
+        return fields.stream().map(LockedField::name).toList();
+    }
+
+    /** Accepts a new name in the position of one that is gone, which is a rename. */
+    private static boolean hasSameOrder(List<String> earlier, List<String> later) {
+        return earlier.size() == later.size()
+                && IntStream.range(0, earlier.size())
+                        .allMatch(i -> earlier.get(i).equals(later.get(i)) || !later.contains(earlier.get(i)));
+    }
+
+    private static String quoted(LockedField field) {
+        return '"' + LockText.line(field) + '"';
+    }
+
+    private void report(String path, String earlier, String later) {
+        diagnostics.report(anchor, LockProblem.LOCK_BASE_CHANGED, path, earlier, base, later);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.wirecord.processor.lock;
+
+import dev.wirecord.logical.About;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.RemovedFields;
+import dev.wirecord.logical.SourceFacts;
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.schema.ArrayType;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.FieldSchemaBuilder;
+import dev.wirecord.schema.FieldType;
+import dev.wirecord.schema.StructSchema;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Finds the fields that the lock has and an event by name no longer declares, for the event's schema. The result is the
+ * same in the build that removes a field and in all later ones.
+ */
+public final class RemovedFieldSchemas {
+
+    private final Map<String, LockedMessage> blocks;
+
+    /** Reads a lock. A malformed one counts as empty, because {@link WireLock} reports it. */
+    public RemovedFieldSchemas(String file, SourceAnchor anchor) {
+        this.blocks = LockFile.read(file, anchor, new Diagnostics()).blocks();
+    }
+
+    /** Returns the attributes of an event by name for its removed fields. */
+    public List<String> attributes(MessageModel event) {
+        LockedMessage locked = blocks.get(event.body().className().canonicalName());
+        Map<String, List<FieldSchema>> removed = new TreeMap<>();
+        if (locked != null && locked.isByName()) {
+            collect(
+                    locked.fields(),
+                    LockedLayouts.of(event, /* isByName= */ true).fields(),
+                    "",
+                    removed);
+        }
+        return RemovedFields.format(removed);
+    }
+
+    private static void collect(
+            List<LockedField> locked, List<LockedField> now, String path, Map<String, List<FieldSchema>> removed) {
+        for (LockedField field : inTagOrder(locked)) {
+            Optional<LockedField> declared = field.findIn(now);
+            if (declared.isPresent()) {
+                collect(
+                        field.fields(),
+                        declared.get().fields(),
+                        path + declared.get().name() + ".",
+                        removed);
+            } else if (field.hasTag()) {
+                removed.computeIfAbsent(path, key -> new ArrayList<>())
+                        .add(schema(RemovedFieldCheck.withUnusedName(field, now)));
+            }
+        }
+    }
+
+    private static List<LockedField> inTagOrder(List<LockedField> fields) {
+        return fields.stream().sorted(Comparator.comparingInt(LockedField::tag)).toList();
+    }
+
+    private static FieldSchema schema(LockedField field) {
+        String name = field.type().replace("[]", "");
+        FieldType element = name.equals("struct")
+                ? new StructSchema(
+                        field.name(),
+                        field.versions(),
+                        inTagOrder(field.fields()).stream()
+                                .map(RemovedFieldSchemas::schema)
+                                .toList())
+                : RemovedFields.scalar(name);
+        FieldSchemaBuilder schema = FieldSchema.of(
+                        field.name(), field.type().startsWith("[]") ? new ArrayType(element) : element)
+                .versions(field.versions())
+                .nullable(field.nullable());
+        if (field.hasTag()) {
+            schema.tagged(field.tag(), field.tagged());
+        }
+        boolean isInteger =
+                field.facts().adapters().stream().anyMatch(each -> each.startsWith("java.math.BigInteger("));
+        SourceFacts facts =
+                new SourceFacts(false, "", List.of(), List.of(), false, isInteger, List.of(), "", List.of());
+        return schema.about(About.write(schema.build(), logicalType(field), facts))
+                .build();
+    }
+
+    private static LogicalType logicalType(LockedField field) {
+        LockedMeaning meaning = field.meaning();
+        if (field.facts().has(Trait.PLAIN)) {
+            // The lock remembers an earlier meaning, but the last declaration wrote any value.
+            meaning = LockedMeaning.NONE;
+        }
+        LogicalType type = LogicalType.of(
+                        meaning.kind() == Kind.PLAIN ? field.facts().kind() : meaning.kind())
+                .withCodes(meaning.codes())
+                .withNames(meaning.names());
+        return field.facts().container() == JavaFacts.Container.SET ? type.asSet() : type;
+    }
+}

@@ -1,0 +1,232 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.testing.compile.JavaFileObjects;
+import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.logical.Events;
+import dev.wirecord.logical.MessageAbout;
+import dev.wirecord.logical.RemovedFields;
+import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.schema.MessageSchema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Copies with {@code copyOf}: their check, their lock, and the removed fields in the export. */
+@Tag("slow")
+class CopiesTest extends CopyFixture {
+
+    private static final String CORRECTED = "[LockCopyCorrected]";
+
+    private List<String> check(String copy) throws IOException {
+        return diagnostics(consumer().compile(view(copy)));
+    }
+
+    private static void assertOne(String start, List<String> diagnostics) {
+        assertTrue(diagnostics.size() == 1 && diagnostics.get(0).startsWith(start), diagnostics.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
+            record Event(Map<String, List<L>> m) { record L(int n) {} } | record View(Map<String, List<R>> m) { record R(long n) {} } | [CopyType] n is long, which does not read every value of int, the type of N
+            record Event(String id) {} | sealed interface View { record A() implements View {} } | [CopyType] View is a sealed type
+            sealed interface Event { record A(int n) implements Event {} } | sealed interface View { record A(String n) implements View {} } | [CopyType] n is String
+            sealed interface Event { record A() implements Event {} record B() implements Event {} } | sealed interface View { record A() implements View {} } | [CopyRejects] View would reject B
+            record Event(Map<S, Long> m) { enum S { A, B } } | record View(Map<S, Long> m) { enum S { A, @KafkaUnknown OTHER } } | [CopyRejects] m would reject B
+            record Event(List<S> s) { enum S { @KafkaCode(0) A, @KafkaCode(1) B } } | record View(List<S> s) { enum S { @KafkaCode(0) A } } | [CopyRejects] s would reject B
+            record Event(String total) {} | record View(String totl) {} | [CopyMemberMissing] totl is not in Event.json, so it would always be missing. If it is Total, write `@KafkaField(name = "Total") String totl`
+            record Event(String sku) {} | record View(@View.JsonAlias("SKU") String item) { @interface JsonAlias { String value(); } } | [CopyMemberMissing] item is not in Event.json, so it would always be missing. If it is Sku, write
+            sealed interface Event { record PlacedEvent() implements Event {} } | sealed interface View { record Placed() implements View {} @KafkaUnknown record Other(TaggedFields all) implements View {} } | [CopyMemberMissing] Case Placed is not in Event.json, so it would always be missing. If it is PlacedEvent, write `@KafkaStruct(name = "PlacedEvent")`
+            record Event(@KafkaField(tag = 7) String id) {} | record View(String id) {} | [CopyMemberMissing] id is not in Event.json, so it would always be missing. If it is Id, write `@KafkaField(tag = 7) String id`
+            record Event(String total) {} | record View(String total, String totl) {} | [CopyMemberMissing] totl is not in Event.json, so it would always be missing. Remove it
+            record Event(String id) {} | @SuppressWarnings("wirecord") record View(String later) {} | [CopyMemberMissing] later
+            record Event(long id) {} | record View(@SuppressWarnings("wirecord") double id) {} | [CopyType] id is double
+            """)
+    void rejectsACopyThatDisagrees(String original, String copy, String error) throws IOException {
+        produce(original);
+
+        assertOne(error, check(copy));
+    }
+
+    @Test
+    @Tag("core")
+    void aSmallerCopyReadsTheOriginalsValueAndKnowsItsName() throws Exception {
+        Workspace producer = produce("record Event(String id, long count, S status) { public enum S { NEW } }");
+        ClassLoader writer = producer.classLoader();
+        Object event = writer.loadClass("producer.Event")
+                .getConstructors()[0]
+                .newInstance("17", 3L, writer.loadClass("producer.Event$S").getEnumConstants()[0]);
+        Workspace consumer = consumer();
+
+        assertCompiles(
+                consumer,
+                view("record View(String status, Long count, @SuppressWarnings(\"wirecord\") String later) {}"));
+
+        var copy = codec(consumer.classLoader(), "consumer.View");
+        byte[] bytes = codec(writer, "producer.Event").at(1).encode(event);
+        assertEquals(
+                "View[status=NEW, count=3, later=null]",
+                copy.at(1).decode(bytes).toString());
+        assertEquals("Event", Events.originalName(copy.schema()));
+        assertEquals("", MessageAbout.documentation(copy.schema()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            (byName = true) record View(Long orderId) {} | orderId | the writer may have another type for this field
+            (byName = true) record View(URI orderId) {} | orderId | the writer may have another type for this field
+            record View(String orderId, String note) {} | note | this reader is declared by position, without byName = true
+            record View(long count, long total) {} | total | this reader is declared by position, without byName = true
+            """)
+    void aFailureNamesItsLikelyCause(String reader, String path, String cause) throws Exception {
+        Workspace consumer = clean();
+        assertCompiles(consumer, file("consumer.View", "@KafkaEvent " + reader));
+        var codec = codec(consumer.classLoader(), "consumer.View");
+        // OrderId is "1 7", with the tag from the manual's stored format.
+        byte[] value = HexFormat.of().parseHex("00010195a1220404312037");
+
+        var error = assertThrows(MalformedMessageException.class, () -> codec.decodeWithVersion(value));
+        var truncated = assertThrows(
+                MalformedMessageException.class, () -> codec.decodeWithVersion(Arrays.copyOf(value, value.length - 1)));
+
+        assertTrue(error.reason().endsWith(cause), error.getMessage());
+        assertEquals(path, error.fieldPath().orElse(""));
+        assertFalse(truncated.reason().contains(cause), truncated.getMessage());
+    }
+
+    @Test
+    void aCopyNeedsTheVersionsOfTheOriginalAndOfItsFields() throws IOException {
+        String event = "@KafkaEvent(byName = true, versions = \"1-3\", latestVersionUnstable = true) ";
+        produce(file("producer.Event", event + "record Event(String id) {}"));
+        String copy =
+                "@KafkaEvent(byName = true, copyOf = \"Event.json\", versions = \"1-2\") record View(%s String id) {}";
+
+        assertOne("[CopyRejects] View would reject version 2", check("record View(String id) {}"));
+        assertOne(
+                "[CopyRejects] id would reject a value in version 1",
+                diagnostics(
+                        consumer().compile(file("consumer.View", copy.formatted("@KafkaField(versions = \"2+\")")))));
+        assertCompiles(consumer(), file("consumer.View", copy.formatted("")));
+    }
+
+    @Test
+    void theClassPathPrecedesTheSchemaDirectory() throws IOException {
+        produce("record Event(String id) {}");
+        Path resources = Files.createDirectory(folder.resolve("resources"));
+        Files.move(schemas().resolve("Event.json"), resources.resolve("Event.json"));
+        Files.delete(folder.resolve("producer.lock"));
+        produce("record Event(long id) {}");
+
+        assertCompiles(consumer().with(new Workspace(resources)), view("record View(String id) {}"));
+    }
+
+    @Test
+    void anIncrementalBuildKeepsAllowingASuppressedMember() throws IOException {
+        produce("record Event(Line line) { record Line(String item) {} }");
+        JavaFileObject line =
+                file("consumer.Line", "public record Line(@SuppressWarnings(\"wirecord\") String later) {}");
+        Workspace consumer = consumer();
+        assertCompiles(consumer, view("record View(Line line) {}"), line);
+
+        assertOne("[CopyCompiledMember] later", diagnostics(consumer.compile(view("record View(Line line) {}"))));
+        assertEquals(List.of(), diagnostics(consumer.compile(line)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            record Event(String orderId) {} | record View(String id) {} | record View(String orderId) {}
+            record Event(BigDecimal total) {} | record View(double total) {} | record View(BigDecimal total) {}
+            record Event(long count) {} | record View(int count) {} | record View(long count) {}
+            record Event(L l) { record L(String a) {} } | record View(BigDecimal l) {} | record View(L l) { record L(String a) {} }
+            record Event(List<L> l) { record L(int n) {} } | record View(List<L> l) { record L(long n) {} } | record View(List<L> l) { record L(int n) {} }
+            record Event(List<String> s) {} | record View(Set<String> s) {} | record View(List<String> s) {}
+            record Event(S s) { enum S { NEW, PAID } } | record View(S s) { enum S { NEW, PAYED } } | record View(S s) { enum S { NEW, PAID } }
+            sealed interface Event { record Placed() implements Event {} } | sealed interface View { record Made() implements View {} } | sealed interface View { record Placed() implements View {} }
+            sealed interface Event { record Placed() implements Event {} } | record View(String id) {} | sealed interface View { record Placed() implements View {} }
+            """)
+    void theLockAcceptsACorrectionOnlyWithCopyOf(String original, String mistaken, String corrected)
+            throws IOException {
+        produce(original);
+        String plain = "@KafkaEvent(byName = true) public ";
+        clean().compile(file("consumer.View", plain + mistaken));
+        Path base = Files.copy(lock(), folder.resolve("base.lock"));
+        assertRejected("[Lock", clean(), file("consumer.View", plain + corrected));
+
+        List<String> notes = check(corrected);
+
+        assertTrue(notes.get(0).startsWith(CORRECTED), notes.toString());
+        assertEquals(
+                List.of(),
+                diagnostics(consumer("-Awirecord.lock.mode=check", "-Awirecord.lock.base=" + base)
+                        .compile(view(corrected))));
+    }
+
+    @Test
+    void withoutCopyOfTheErrorNamesIt() throws IOException {
+        assertCompiles(clean(), file("consumer.View", "@KafkaEvent(byName = true) record View(String id) {}"));
+
+        assertRejected(
+                "If this corrects a copy of another service's event, name the original with `copyOf` instead.",
+                clean(),
+                file("consumer.View", "@KafkaEvent(byName = true) record View(String orderId) {}"));
+    }
+
+    @Test
+    void theLockStillDefendsAFieldThatTheOriginalLacks() throws IOException {
+        produce("record Event(String id) {}");
+        assertCompiles(consumer(), view("record View(@SuppressWarnings(\"wirecord\") Long later) {}"));
+
+        assertRejected(
+                "[LockFieldChanged]", consumer(), view("record View(@SuppressWarnings(\"wirecord\") Double later) {}"));
+    }
+
+    @Test
+    @Tag("core")
+    void theExportKnowsRemovedFieldsFromTheBuildThatRemovesThem() throws Exception {
+        produce("record Event(Long discount, List<L> lines, L gift) { record L(String item, int count) {} }");
+        String smaller = "record Event(List<L> lines) { record L(String item) {} }";
+        Workspace producer = produce(smaller);
+        String exported = Files.readString(schemas().resolve("Event.json"));
+        produce(smaller);
+
+        assertEquals(exported, Files.readString(schemas().resolve("Event.json")));
+        MessageSchema schema = codec(producer.classLoader(), "producer.Event").schema();
+        assertEquals(exported, SchemaPrinter.print(schema));
+        assertFalse(exported.contains("// [wirecord: attributes"), exported);
+        assertOne("[CopyType] discount is double", check("record View(Double discount) {}"));
+        assertOne("[CopyFieldRemoved] count", check("record View(List<L> lines) { record L(int count) {} }"));
+        Files.delete(lock());
+        assertOne("[CopyFieldRemoved] gift", check("record View(L gift) { record L(int count) {} }"));
+    }
+
+    @Test
+    void anImportKeepsRemovedFieldsOutOfTheRecord() throws Exception {
+        produce("record Event(String id, Long discount) {}");
+        produce("record Event(String id) {}");
+        Workspace consumer = consumer();
+
+        assertCompiles(
+                consumer,
+                JavaFileObjects.forSourceString(
+                        "imported.package-info", "@dev.wirecord.annotation.KafkaSchemas package imported;"));
+
+        MessageSchema schema = codec(consumer.classLoader(), "imported.Event").schema();
+        assertEquals(
+                List.of("Id"),
+                schema.fields().stream().map(field -> field.name()).toList());
+        assertEquals(2, RemovedFields.restore(schema).tagCount());
+    }
+}

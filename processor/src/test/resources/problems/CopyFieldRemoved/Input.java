@@ -1,0 +1,10 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+
+class Input {
+
+    @KafkaEvent(byName = true, copyOf = "Order.json")
+    record Order(String note) {}
+    //                  ^ note [CopyFieldRemoved] note was removed from Order.json, so it is missing from new values. Remove it once you need no earlier value.
+}
