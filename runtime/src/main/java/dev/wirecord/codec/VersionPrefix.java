@@ -1,5 +1,6 @@
 package dev.wirecord.codec;
 
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadProfile;
@@ -33,11 +34,17 @@ final class VersionPrefix {
         if (!codec.versions().contains(version)) {
             throw unknownVersion(codec, version);
         }
-        T value = codec.readBody(in, version);
-        if (in.remaining() != 0) {
-            throw trailingBytes(codec, version, in);
+        int start = in.offset();
+        try {
+            T value = codec.readBody(in, version);
+            if (in.remaining() != 0) {
+                throw trailingBytes(codec, version, in);
+            }
+            return value;
+        } catch (MalformedMessageException e) {
+            in.moveTo(start);
+            throw EventMismatch.explain(e, codec, in.copy());
         }
-        return value;
     }
 
     private static RuntimeException unknownVersion(MessageCodec<?> codec, int version) {

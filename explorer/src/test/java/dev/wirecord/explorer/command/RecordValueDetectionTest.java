@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecordValueDetectionTest {
 
     private static final String RIDE = "0001 e89be89b454546778899aabbccddeeff 00";
+    // OrderId is "17" and Line2 is "a", with the tags from the manual's stored format.
+    private static final String BY_NAME = "0001 02 95a122 03 033137 90fb67 02 0261";
 
     @TempDir
     private Path schemas;
@@ -89,6 +91,37 @@ class RecordValueDetectionTest {
                 "Read as a version-prefixed Ride v1, from hex.",
                 "This is a guess. The bytes are valid for Ride, Trip.",
                 "Select the message with --prefixed --api NAME.");
+    }
+
+    private void eventByName(String name, String field, int tag) throws IOException {
+        Files.writeString(schemas.resolve(name + ".json"), """
+                {"type": "data", "name": "%s", "validVersions": "1", "flexibleVersions": "0+",
+                 "fields": [{"name": "%s", "type": "string", "versions": "0+", "nullableVersions": "0+",
+                             "taggedVersions": "0+", "tag": %d, "default": "null"}]}
+                """.formatted(name, field, tag));
+    }
+
+    @Test
+    void theSchemaWithTheFewestUnknownTagsIsPreferred() throws IOException {
+        eventByName("Account", "Id", 1763152);
+        eventByName("Payment", "OrderId", 561301);
+        eventByName("Shipment", "Id", 1763152);
+
+        assertEquals(
+                "17", run("decode", BY_NAME).expect(0).json().path("orderId").asText());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BY_NAME, BY_NAME + "0a"})
+    void theTagsOfAValueByNameAreListedWithoutASchema(String input) {
+        List<String> lines = Run.of("decode", input).expect(1).err().lines().toList();
+
+        assertEquals(
+                List.of(
+                        "The bytes have the layout of an event by name, with these fields:",
+                        "  tag 561301, size 3",
+                        "  tag 1703312, size 2"),
+                lines.subList(lines.size() - 3, lines.size()));
     }
 
     @Test

@@ -3,7 +3,9 @@ package dev.wirecord.explorer.input.detect;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.Explainer;
+import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.schema.MessageSchema;
@@ -20,24 +22,31 @@ public final class ValueFinder {
     private static final int MAX_NAMED = 5;
 
     private final byte[] bytes;
+
+    /** The valid messages with the fewest unknown tags, because any event by name can read any other. */
     private final List<String> valid = new ArrayList<>();
 
-    /** The first of the messages that the bytes fit furthest. */
+    /** The first of those, or else of the messages that the bytes fit furthest. */
     private @Nullable Recognition best;
 
     /** Tries the bytes as each custom data message of the registry. */
     public ValueFinder(CodecRegistry registry, Explainer explainer, byte[] bytes) {
         this.bytes = bytes;
+        int furthest = -1;
         for (CodecEntry entry : registry.entries()) {
             if (entry.type() == MessageType.DATA
                     && !CustomNames.isKafkaClass(entry.recordName())
                     && PrefixedTree.hasPrefix(entry.versions(), bytes)) {
                 Recognition found = explain(registry.codec(entry.name()).schema(), bytes, explainer);
-                if (found.isSound()) {
-                    valid.add(entry.name());
-                }
-                if (best == null || progress(found.tree()) > progress(best.tree())) {
+                int progress = progress(found.tree())
+                        - (found.isSound() ? unknownTags(found.tree().root()) : 0);
+                if (progress > furthest) {
                     best = found;
+                    furthest = progress;
+                    valid.clear();
+                }
+                if (found.isSound() && progress == furthest) {
+                    valid.add(entry.name());
                 }
             }
         }
@@ -79,6 +88,14 @@ public final class ValueFinder {
             }
         }
         return new Recognition(name, tree, List.of());
+    }
+
+    private static int unknownTags(MessageNode node) {
+        int count = node.kind() == NodeKind.UNKNOWN_TAGGED_FIELD ? 1 : 0;
+        for (MessageNode child : node.children()) {
+            count += unknownTags(child);
+        }
+        return count;
     }
 
     /** Returns how far the bytes are valid. */
