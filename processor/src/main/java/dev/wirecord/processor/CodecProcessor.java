@@ -5,6 +5,7 @@ import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.declaration.DeclarationReader;
 import dev.wirecord.processor.declaration.MessageAnnotations;
+import dev.wirecord.processor.declaration.Subclasses;
 import dev.wirecord.processor.declaration.TypeAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
@@ -44,6 +45,7 @@ public final class CodecProcessor extends AbstractProcessor {
     private final Set<String> waiting = new LinkedHashSet<>();
     private final Set<String> inMessages = new HashSet<>();
     private final List<StructModel> provisional = new ArrayList<>();
+    private final Subclasses subclasses = new Subclasses();
     private final CompiledTypes compiled = new CompiledTypes();
     private final Reporter reporter = new Reporter(compiled::has);
     private CompanionWriter companions;
@@ -69,6 +71,7 @@ public final class CodecProcessor extends AbstractProcessor {
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         compiled.add(round);
+        subclasses.add(round.getRootElements());
         if (companions == null) {
             ClassOutput output = new ClassOutput(processingEnv, CodecProcessor.class);
             companions = new CompanionWriter(processingEnv, compiled, output, writer());
@@ -146,6 +149,9 @@ public final class CodecProcessor extends AbstractProcessor {
     private boolean processMessage(TypeElement type) {
         MessagePipeline pipeline = new MessagePipeline(processingEnv, compiled);
         MessageModel message = pipeline.run(type).orElse(null);
+        if (message != null) {
+            subclasses.check(pipeline.declaration(), pipeline.diagnostics());
+        }
         if (pipeline.awaitsLombok()) {
             awaitingLombok = type;
         }

@@ -5,6 +5,7 @@ import dev.wirecord.annotation.KafkaEnum;
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.KafkaName;
 import dev.wirecord.annotation.KafkaRetired;
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.annotation.KafkaStruct;
@@ -34,6 +35,7 @@ final class OtherProcessors {
             KafkaSchemas.class.getName(),
             KafkaCode.class.getName(),
             KafkaEnum.class.getName(),
+            KafkaName.class.getName(),
             KafkaRetired.class.getName(),
             KafkaUnknown.class.getName(),
             KafkaValue.class.getName(),

@@ -5,7 +5,10 @@ import dev.wirecord.io.Input;
 import dev.wirecord.io.Output;
 import dev.wirecord.logical.Placeholders;
 import dev.wirecord.type.OpenEnum;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,9 @@ public final class EnumCodec<E extends Enum<E>> {
     private final @Nullable String fallbackName;
     private final EnumNames names;
     private final String[] texts;
+
+    /** The stored names that differ from the constants' own, by the latter. */
+    private final Map<String, String> storedNames;
 
     // Created on first use, because the constructor of a constant may load the codec. All of its fields are final, so a
     // race only creates it twice.
@@ -44,7 +50,7 @@ public final class EnumCodec<E extends Enum<E>> {
             E unknown = null;
             for (int ordinal = 0; ordinal < all.length; ordinal++) {
                 E constant = all[ordinal];
-                int index = names.indexOf(constant.name());
+                int index = indexOfConstant(constant.name());
                 indexByOrdinal[ordinal] = index;
                 if (index >= 0) {
                     byIndex[index] = constant;
@@ -57,10 +63,14 @@ public final class EnumCodec<E extends Enum<E>> {
         }
     }
 
-    private EnumCodec(Class<E> type, @Nullable String fallbackName, String[] lists) {
+    private EnumCodec(Class<E> type, @Nullable String fallbackName, String[] lists, Map<String, String> storedNames) {
+        this.storedNames = storedNames;
         this.type = type;
         this.fallbackName = fallbackName;
-        this.texts = String.join(",", lists).split(",", -1);
+        // Interned like the names of constants, so that a lookup needs no comparison of characters.
+        this.texts = Stream.of(String.join(",", lists).split(",", -1))
+                .map(String::intern)
+                .toArray(String[]::new);
         this.names = EnumNames.of(texts);
     }
 
@@ -71,7 +81,27 @@ public final class EnumCodec<E extends Enum<E>> {
      * @param lists comma-separated lists of the names that can be written
      */
     public static <E extends Enum<E>> EnumCodec<E> of(Class<E> type, @Nullable String fallback, String... lists) {
-        return new EnumCodec<>(type, fallback, lists);
+        return new EnumCodec<>(type, fallback, lists, Map.of());
+    }
+
+    /**
+     * Returns a codec that stores some constants under other names.
+     *
+     * @param lists comma-separated lists of {@code CONSTANT=STORED_NAME}
+     */
+    public EnumCodec<E> withStoredNames(String... lists) {
+        Map<String, String> stored = new HashMap<>();
+        for (String pair : String.join(",", lists).split(",", -1)) {
+            int separator = pair.indexOf('=');
+            stored.put(pair.substring(0, separator), pair.substring(separator + 1));
+        }
+        return new EnumCodec<>(type, fallbackName, texts, stored);
+    }
+
+    private int indexOfConstant(String name) {
+        // A constant that is newer than the codec must not take the stored name of another one.
+        boolean isTaken = !storedNames.containsKey(name) && storedNames.containsValue(name);
+        return isTaken ? -1 : names.indexOf(storedNames.getOrDefault(name, name));
     }
 
     private Constants constants() {
@@ -165,8 +195,9 @@ public final class EnumCodec<E extends Enum<E>> {
 
     /** Returns the name of a constant, and rejects one that this codec could not read. */
     public String toName(E value) {
-        if (indexOf(value) >= 0) {
-            return value.name();
+        int index = indexOf(value);
+        if (index >= 0) {
+            return texts[index];
         }
         if (value == constants().fallback && Placeholders.areAllowed()) {
             return Placeholders.NAME;
@@ -184,10 +215,11 @@ public final class EnumCodec<E extends Enum<E>> {
             }
         }
         E constant = value.constant().orElseThrow();
-        if (indexOf(constant) < 0) {
+        int index = indexOf(constant);
+        if (index < 0) {
             throw cannotWrite(constant);
         }
-        return constant.name();
+        return texts[index];
     }
 
     @SuppressWarnings("EnumOrdinal") // The table is built from the enum at run time.

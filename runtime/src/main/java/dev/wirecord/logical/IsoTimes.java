@@ -54,6 +54,7 @@ public final class IsoTimes {
                     JSON,
                     JSON_NON_NULL,
                     JSON_OBJECT,
+                    JSON_ARRAY,
                     DECIMAL,
                     OPTIONAL,
                     MAP,

@@ -123,6 +123,7 @@ public record LogicalType(
                 "",
                 "UTF-8 JSON other than the literal null."),
         JSON_OBJECT("json-object", Category.TEXT, scalar(BYTES), "JSON text", "{}", "", "UTF-8 JSON object."),
+        JSON_ARRAY("json-array", Category.TEXT, scalar(BYTES), "JSON text", "[]", "", "UTF-8 JSON array."),
         DECIMAL("decimal", Category.DECIMAL, struct("Scale", INT32).and("Unscaled", BYTES), "decimal", "19.99"),
         /** The nullable struct {@code {Value}}. */
         OPTIONAL("optional", Category.OPTIONAL, DECLARED),
@@ -209,7 +210,7 @@ public record LogicalType(
 
         /** Returns whether this is text that must be JSON. */
         public boolean isJson() {
-            return this == JSON || this == JSON_NON_NULL || this == JSON_OBJECT;
+            return category == Category.TEXT && this != TEXT;
         }
 
         /** Returns whether this is a time that is encoded as a struct. */

@@ -3,6 +3,7 @@ package dev.wirecord.processor.conversion;
 import com.palantir.javapoet.ClassName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,17 @@ public record AdapterNames(List<String> own, List<String> ofFirstMember) {
             }
         }
         return names;
+    }
+
+    /** Returns the constants with {@code @KafkaName} at any depth of a conversion, by their stored names. */
+    public static Map<String, String> renamedConstants(Conversion outermost) {
+        for (Conversion each = outermost; each != null; each = inner(each)) {
+            if ((each instanceof OpenEnumConversion open ? open.constants() : each)
+                    instanceof NamedEnumConversion named) {
+                return named.renamed();
+            }
+        }
+        return Map.of();
     }
 
     // One class can adapt several types in different units, so the type is part of the name.

@@ -12,33 +12,49 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A value with the {@code AsJson} adapter as UTF-8 JSON bytes. */
-public enum JsonConversion implements Conversion {
-    OBJECT(Kind.JSON_NON_NULL, "toWire", "fromWire"),
-    MAP(Kind.JSON_OBJECT, "toWire", "mapFromWire"),
-    NODE(Kind.JSON, "nodeToWire", "nodeFromWire");
+/**
+ * A free-form value as UTF-8 JSON bytes.
+ *
+ * @param encoder the class and method in {@code wirecord-json} that encodes it
+ * @param decoder the same for decoding
+ */
+public record JsonConversion(TypeName javaType, Kind kind, String encoder, String decoder) implements Conversion {
 
-    private static final ClassName AS_JSON = ClassName.get("dev.wirecord.json", "AsJson");
-    private static final ClassName JSON_NODE = ClassName.get("com.fasterxml.jackson.databind", "JsonNode");
+    private static final String PACKAGE = "dev.wirecord.json";
 
-    private final Kind kind;
-    private final String encoder;
-    private final String decoder;
+    /** A class that shows that the compilation has {@code wirecord-json}. */
+    public static final String IMPLICIT_CLASS = PACKAGE + ".ImplicitJson";
 
-    JsonConversion(Kind kind, String encoder, String decoder) {
-        this.kind = kind;
-        this.encoder = encoder;
-        this.decoder = decoder;
-    }
+    private static final TypeName MAP = ParameterizedTypeName.get(Map.class, String.class, Object.class);
+    private static final JsonConversion NODE = new JsonConversion(
+            ClassName.get("com.fasterxml.jackson.databind", "JsonNode"),
+            Kind.JSON,
+            "AsJson.nodeToWire",
+            "AsJson.nodeFromWire");
+    private static final JsonConversion JACKSON3_NODE = new JsonConversion(
+            ClassName.get("tools.jackson.databind", "JsonNode"),
+            Kind.JSON,
+            "Jackson3Nodes.toWire",
+            "Jackson3Nodes.fromWire");
 
-    @Override
-    public TypeName javaType() {
-        return switch (this) {
-            case OBJECT -> ClassName.get(Object.class);
-            case MAP -> ParameterizedTypeName.get(Map.class, String.class, Object.class);
-            case NODE -> JSON_NODE;
-        };
-    }
+    /** The conversions of the {@code AsJson} adapter. */
+    public static final List<JsonConversion> EXPLICIT = List.of(
+            new JsonConversion(ClassName.OBJECT, Kind.JSON_NON_NULL, "AsJson.toWire", "AsJson.fromWire"),
+            new JsonConversion(MAP, Kind.JSON_OBJECT, "AsJson.toWire", "AsJson.mapFromWire"),
+            NODE,
+            JACKSON3_NODE);
+
+    /** The conversions that an event by name applies without an adapter. */
+    public static final List<JsonConversion> IMPLICIT = List.of(
+            new JsonConversion(ClassName.OBJECT, Kind.JSON_NON_NULL, "ImplicitJson.toWire", "AsJson.fromWire"),
+            new JsonConversion(MAP, Kind.JSON_OBJECT, "ImplicitJson.toWire", "AsJson.mapFromWire"),
+            new JsonConversion(
+                    ParameterizedTypeName.get(List.class, Object.class),
+                    Kind.JSON_ARRAY,
+                    "ImplicitJson.toWire",
+                    "ImplicitJson.listFromWire"),
+            NODE,
+            JACKSON3_NODE);
 
     @Override
     public TypeName wireType() {
@@ -47,12 +63,17 @@ public enum JsonConversion implements Conversion {
 
     @Override
     public CodeBlock toWire(CodeBlock value, CodeScope scope) {
-        return CodeBlock.of("$T.$N($L)", AS_JSON, encoder, value);
+        return call(encoder, value);
     }
 
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
-        return CodeBlock.of("$T.$N($L)", AS_JSON, decoder, wire);
+        return call(decoder, wire);
+    }
+
+    private static CodeBlock call(String method, CodeBlock argument) {
+        String[] parts = method.split("\\.", -1);
+        return CodeBlock.of("$T.$N($L)", ClassName.get(PACKAGE, parts[0]), parts[1], argument);
     }
 
     @Override
@@ -72,6 +93,6 @@ public enum JsonConversion implements Conversion {
 
     @Override
     public List<ClassName> userClasses() {
-        return this == NODE ? List.of(JSON_NODE) : List.of();
+        return kind == Kind.JSON ? List.of((ClassName) javaType) : List.of();
     }
 }

@@ -9,16 +9,19 @@ import dev.wirecord.logical.LogicalType.Unknown;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An enum without codes as the names of its constants.
  *
- * @param names the constants that can be written, sorted
+ * @param names the stored names of the constants that can be written, sorted
  * @param fallback the {@code @KafkaUnknown} constant, if there is one
+ * @param renamed the constants whose Java names differ, by their stored names
  */
 public record NamedEnumConversion(
-        ClassName javaType, List<String> names, @Nullable String fallback) implements ConstantConversion {
+        ClassName javaType, List<String> names, @Nullable String fallback, SortedMap<String, String> renamed)
+        implements ConstantConversion {
 
     @Override
     public TypeName wireType() {
@@ -42,15 +45,21 @@ public record NamedEnumConversion(
 
     @Override
     public CodeBlock defaultValue(FieldSchema field, CodeBlock wire, CodeScope scope) {
-        return CodeBlock.of("$T.$N", javaType, field.scalarDefault());
+        return CodeBlock.of("$T.$N", javaType, constant(String.valueOf(field.scalarDefault())));
     }
 
     @Override
     public String wireText(String text) {
-        if (!names.contains(text)) {
-            throw new IllegalArgumentException("the constants that can be written are " + String.join(", ", names));
-        }
-        return text;
+        return names.stream()
+                .filter(name -> constant(name).equals(text))
+                .findFirst()
+                .or(() -> Optional.of(text).filter(names::contains))
+                .orElseThrow(() -> new IllegalArgumentException("the constants that can be written are "
+                        + String.join(", ", names.stream().map(this::constant).toList())));
+    }
+
+    private String constant(String storedName) {
+        return renamed.getOrDefault(storedName, storedName);
     }
 
     @Override

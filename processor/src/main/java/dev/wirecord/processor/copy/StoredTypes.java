@@ -36,7 +36,7 @@ final class StoredTypes {
                         // A name is still the constant, but a code is only a number.
                         case ENUM -> type == ScalarType.STRING ? new Meaning(type, Kind.PLAIN) : null;
                         case PLAIN -> type == ScalarType.STRING ? new Meaning(ScalarType.BYTES, Kind.TEXT) : null;
-                        case JSON_OBJECT -> new Meaning(type, Kind.JSON_NON_NULL);
+                        case JSON_OBJECT, JSON_ARRAY -> new Meaning(type, Kind.JSON_NON_NULL);
                         case JSON_NON_NULL -> new Meaning(type, Kind.JSON);
                         case JSON -> new Meaning(type, Kind.TEXT);
                         default -> null;
@@ -132,6 +132,7 @@ final class StoredTypes {
             case FLOAT32 -> "float";
             case TEXT -> "LongText";
             case JSON_OBJECT -> "a JSON object";
+            case JSON_ARRAY -> "a JSON array";
             case JSON_NON_NULL -> "JSON other than null";
             default ->
                 type.kind().typeName().isEmpty() ? describe(value) : type.kind().typeName();

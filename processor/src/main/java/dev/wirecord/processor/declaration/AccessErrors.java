@@ -29,6 +29,52 @@ final class AccessErrors {
         this.type = hierarchy.type();
     }
 
+    /**
+     * Reports fields such as {@code _id} whose getters lack their prefix or suffix, and returns whether there are any. It
+     * is one error, although each field is unreadable and unsettable, and each getter has no field.
+     */
+    boolean misnamedFields() {
+        List<VariableElement> misnamed = hierarchy.storedFields().stream()
+                .filter(field -> !members.isReadable(field)
+                        && members.property(field).getters().isEmpty())
+                .filter(field -> !plainName(field).equals(name(field)) && hasPlainGetter(field))
+                .toList();
+        if (misnamed.isEmpty()) {
+            return false;
+        }
+        VariableElement first = misnamed.get(0);
+        report(
+                first,
+                ClassProblem.CLASS_FIELD_NAMES,
+                name(type),
+                misnamed.size() == 1 ? "its field " + name(first) : misnamed.size() + " of its fields",
+                name(first),
+                plainName(first),
+                alternative());
+        return true;
+    }
+
+    private boolean hasPlainGetter(VariableElement field) {
+        return hierarchy.methods().stream()
+                .anyMatch(method -> method.getParameters().isEmpty()
+                        && Stream.of("get", "is", "")
+                                .anyMatch(prefix -> name(method).equalsIgnoreCase(prefix + plainName(field))));
+    }
+
+    private static String plainName(VariableElement field) {
+        String name = name(field).replaceAll("^m?_+|^m(?=\\p{Lu})|_+$", "");
+        return name.isEmpty() ? name(field) : Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    }
+
+    void hiddenCreator(ExecutableElement creator) {
+        report(
+                creator,
+                ClassProblem.CLASS_CREATOR_HIDDEN,
+                JsonNotes.signature(type, creator),
+                members.isLocal() ? "Remove `private`" : "Make it public",
+                alternative());
+    }
+
     void unreadable(VariableElement field) {
         ExecutableElement existing = members.namedGetters(field).findFirst().orElse(null);
         String reason = "";

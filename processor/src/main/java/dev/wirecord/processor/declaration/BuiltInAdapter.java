@@ -6,12 +6,10 @@ import dev.wirecord.processor.conversion.JsonConversion;
 import dev.wirecord.processor.conversion.TextConversion;
 import dev.wirecord.processor.conversion.TimeStructConversion.Form;
 import dev.wirecord.processor.diagnostic.Located;
-import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.TypeProblem;
-import dev.wirecord.processor.model.Carrier;
-import dev.wirecord.schema.ScalarType;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,18 +31,17 @@ record BuiltInAdapter(
         Map<TypeName, Function<TypeUse, JavaType>> readers = switch (TypeNames.qualified(adapter.value())) {
             case "dev.wirecord.type.ExactInstant" ->
                 Map.of(TypeName.get(Instant.class), use -> TimeStructs.read(Form.INSTANT, use, synthetic));
-            case "dev.wirecord.type.LongText" -> asBytes(new TextConversion());
-            case "dev.wirecord.json.AsJson" -> asBytes(JsonConversion.values());
+            case "dev.wirecord.type.LongText" -> asBytes(List.of(new TextConversion()));
+            case "dev.wirecord.json.AsJson" -> asBytes(JsonConversion.EXPLICIT);
             default -> Map.of();
         };
         return readers.isEmpty() ? Optional.empty() : Optional.of(new BuiltInAdapter(context, adapter, readers));
     }
 
-    private static Map<TypeName, Function<TypeUse, JavaType>> asBytes(Conversion... conversions) {
+    private static Map<TypeName, Function<TypeUse, JavaType>> asBytes(List<? extends Conversion> conversions) {
         Map<TypeName, Function<TypeUse, JavaType>> readers = new LinkedHashMap<>();
         for (Conversion conversion : conversions) {
-            JavaType bytes = JavaType.of(conversion.wireType(), Carrier.BYTE_BUFFER, ScalarType.BYTES);
-            readers.put(conversion.javaType(), use -> bytes.convertedBy(conversion));
+            readers.put(conversion.javaType(), use -> TypeReader.bytes(conversion));
         }
         return readers;
     }
@@ -61,18 +58,11 @@ record BuiltInAdapter(
 
     @Override
     public void reportNoMatch(TypeMirror type) {
-        Optional<TypeMirror> node =
-                Adapter.candidates(type).filter(TypeHints::isJackson3Node).findFirst();
-        if (node.isPresent()) {
-            context.report(
-                    adapter.anchor(), Problem.UNSUPPORTED_TYPE, TypeNames.simple(type), TypeHints.forType(node.get()));
-            return;
-        }
         context.report(
                 adapter.anchor(),
                 TypeProblem.ADAPTER_TARGET,
                 TypeNames.simple(adapter.value()),
-                readers.keySet().stream().map(TypeNames::simple).collect(Collectors.joining(" or ")),
+                readers.keySet().stream().map(TypeNames::simple).distinct().collect(Collectors.joining(" or ")),
                 TypeNames.simple(type));
     }
 }

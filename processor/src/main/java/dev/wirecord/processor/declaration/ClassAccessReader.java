@@ -63,15 +63,17 @@ final class ClassAccessReader {
                 errors.unreadable(field);
             }
         }
-        Optional<Creator> creator =
-                creator(/* isPlain= */ true).filter(plain -> missing(plain).isEmpty());
+        Optional<Creator> creator = creator(/* isPlain= */ true, members::isCallable)
+                .filter(plain -> missing(plain).isEmpty());
         if (creator.isEmpty()) {
             fields.forEach(field -> otherWrite(field).ifPresent(write -> writes.putIfAbsent(name(field), write)));
-            creator = creator(/* isPlain= */ false);
+            creator = creator(/* isPlain= */ false, members::isCallable);
         }
-        creator.ifPresentOrElse(found -> missing(found).forEach(errors::unsettable), errors::noConstructor);
-        creator.filter(found -> missing(found).isEmpty())
-                .ifPresent(found -> new JsonNotes(context, hierarchy.type()).checkCreator(found.method));
+        if (creator.isPresent() && missing(creator.orElseThrow()).isEmpty()) {
+            new JsonNotes(context, hierarchy.type()).checkCreator(creator.orElseThrow().method);
+        } else {
+            reportIncomplete(creator, errors);
+        }
         List<String> parameters = creator.map(ClassAccessReader::names).orElse(List.of());
         writes.entrySet()
                 .removeIf(write -> parameters.contains(write.getKey())
@@ -87,6 +89,19 @@ final class ClassAccessReader {
                 hierarchy.superclasses().stream().map(ClassName::get).toList(),
                 isFinal(hierarchy.type()),
                 naming.read(jsonNames, context.elements()));
+    }
+
+    /** Reports the creator that would set all fields if it were accessible, or else each field that is not set. */
+    private void reportIncomplete(Optional<Creator> best, AccessErrors errors) {
+        Optional<Creator> hidden = creator(
+                        /* isPlain= */ false,
+                        method -> !method.getParameters().isEmpty() && !ClassHierarchy.throwsChecked(method))
+                .filter(creator -> missing(creator).isEmpty());
+        if (hidden.isPresent()) {
+            errors.hiddenCreator(hidden.orElseThrow().method);
+        } else {
+            best.ifPresentOrElse(found -> missing(found).forEach(errors::unsettable), errors::noConstructor);
+        }
     }
 
     private Optional<Write> plainWrite(VariableElement field) {
@@ -147,9 +162,9 @@ final class ClassAccessReader {
     }
 
     /** Returns the creator that leaves the fewest fields unset: Jackson's, or the one without parameters, or the longest. */
-    private Optional<Creator> creator(boolean isPlain) {
+    private Optional<Creator> creator(boolean isPlain, Predicate<ExecutableElement> isCandidate) {
         return ClassHierarchy.creators(hierarchy.type()).stream()
-                .filter(method -> members.isCallable(method) && (!isPlain || method.getKind() != ElementKind.METHOD))
+                .filter(method -> isCandidate.test(method) && (!isPlain || method.getKind() != ElementKind.METHOD))
                 .flatMap(method -> match(method, isPlain).stream())
                 .min(Comparator.<Creator>comparingInt(
                                 creator -> missing(creator).size())

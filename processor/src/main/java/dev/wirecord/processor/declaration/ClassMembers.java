@@ -162,8 +162,11 @@ final class ClassMembers {
     boolean isAccessible(Element member) {
         Set<Modifier> modifiers = member.getModifiers();
         return modifiers.contains(Modifier.PUBLIC)
-                || (!modifiers.contains(Modifier.PRIVATE)
-                        && context.isLocal(member, use)
-                        && context.isLocal(hierarchy.type(), use));
+                || (!modifiers.contains(Modifier.PRIVATE) && context.isLocal(member, use) && isLocal());
+    }
+
+    /** Returns whether the class is in the package of the codec and of that builder. */
+    boolean isLocal() {
+        return context.isLocal(hierarchy.type(), use);
     }
 }

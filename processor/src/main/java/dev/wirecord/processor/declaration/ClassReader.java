@@ -55,16 +55,16 @@ final class ClassReader {
             context.noteLombok(hierarchy.classes());
         }
         ClassChecks checks = new ClassChecks(context, hierarchy);
-        if (!checks.checkShape(use)) {
+        ClassMembers members = new ClassMembers(context, hierarchy, use);
+        if (!checks.checkShape(use) || new AccessErrors(context, members).misnamedFields()) {
             return INVALID;
         }
         checks.checkLostProperties();
         new JsonNotes(context, type).check();
-        ClassMembers members = new ClassMembers(context, hierarchy, use);
         ClassAccess access = new ClassAccessReader(context, members).read();
         List<FieldDeclaration> fields = hierarchy.storedFields().stream()
                 // The types of a library's internals would only add errors.
-                .filter(field -> members.isReadable(field) || context.isLocal(type, use))
+                .filter(field -> members.isReadable(field) || members.isLocal())
                 .map(field -> field(field, members.typeOf(field), type))
                 .sorted(BY_NAME)
                 .toList();

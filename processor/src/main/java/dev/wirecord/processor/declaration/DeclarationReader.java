@@ -187,6 +187,9 @@ public final class DeclarationReader {
     }
 
     private StructMembers recordMembers(TypeElement element, ParamDocs docs) {
+        if (context.isEvent() && element.getKind() == ElementKind.RECORD) {
+            new JsonNotes(context, element).check();
+        }
         return new StructMembers(
                 MessageAnnotations.isSealedEvent(element)
                         ? List.of(eventValue(element))

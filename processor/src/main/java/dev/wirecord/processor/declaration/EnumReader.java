@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEnum;
+import dev.wirecord.annotation.KafkaName;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.processor.conversion.Conversion;
 import dev.wirecord.processor.conversion.EnumConversion;
@@ -11,11 +12,11 @@ import dev.wirecord.processor.conversion.NamedEnumConversion;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.diagnostic.TypeProblem;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
@@ -82,12 +83,15 @@ final class EnumReader {
             context.report(width.anchor(), TypeProblem.ENUM_WITHOUT_CODES, type.getSimpleName());
             return Optional.empty();
         }
-        List<String> names = new ArrayList<>();
+        // Sorted, because compilers list the constants in different orders.
+        SortedMap<String, Element> names = new TreeMap<>();
         String fallback = null;
         for (Element constant : constants) {
             AnnotationReader unknown = context.annotation(constant, KafkaUnknown.class);
             if (!unknown.isPresent()) {
-                names.add(constant.getSimpleName().toString());
+                if (!addName(constant, names)) {
+                    return Optional.empty();
+                }
             } else if (fallback == null) {
                 fallback = constant.getSimpleName().toString();
             } else {
@@ -99,9 +103,50 @@ final class EnumReader {
             context.report(use, TypeProblem.ENUM_EMPTY, type.getSimpleName());
             return Optional.empty();
         }
-        // Sorted, because compilers list the constants in different orders.
-        names.sort(null);
-        return Optional.of(new NamedEnumConversion(ClassName.get(type), names, fallback));
+        if (context.isByName()) {
+            StoredNameNotes.checkEnum(context, type, List.copyOf(names.values()));
+        }
+        SortedMap<String, String> renamed = new TreeMap<>();
+        names.forEach(
+                (name, constant) -> renamed.put(name, constant.getSimpleName().toString()));
+        renamed.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
+        return Optional.of(
+                new NamedEnumConversion(ClassName.get(type), List.copyOf(names.keySet()), fallback, renamed));
+    }
+
+    /** Adds a constant under its stored name, or reports that name and returns false. */
+    private boolean addName(Element constant, SortedMap<String, Element> names) {
+        Located<String> name = storedName(constant);
+        Element other = names.putIfAbsent(name.value(), constant);
+        if (other != null) {
+            // The error belongs to the one with the annotation.
+            Element annotated = name.written() ? constant : other;
+            String owner = (name.written() ? other : constant).getSimpleName() + " has that name";
+            context.report(
+                    storedName(annotated).anchor(),
+                    TypeProblem.ENUM_NAME,
+                    annotated.getSimpleName(),
+                    name.value(),
+                    owner);
+            return false;
+        }
+        // Schemas and the lock list the names without quoting them.
+        if (!SourceVersion.isIdentifier(name.value())
+                || name.value().codePoints().anyMatch(Character::isIdentifierIgnorable)) {
+            context.report(
+                    name.anchor(),
+                    TypeProblem.ENUM_NAME,
+                    constant.getSimpleName(),
+                    name.value(),
+                    "that is not a Java identifier");
+            return false;
+        }
+        return true;
+    }
+
+    private Located<String> storedName(Element constant) {
+        return context.annotation(constant, KafkaName.class)
+                .text("value", constant.getSimpleName().toString());
     }
 
     private static void checkRange(CodeTable<?> table, int bits) {

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -95,6 +96,21 @@ final class JsonNaming {
                 .findFirst();
     }
 
+    /** Returns the name of a property without the naming strategy. Its field is the first member. */
+    String property(List<Element> members) {
+        return Stream.of("JsonSetter", "JsonGetter", "JsonProperty")
+                .flatMap(annotation ->
+                        members.stream().flatMap(member -> JsonAnnotations.value(member, annotation).stream()))
+                .findFirst()
+                // A component keeps its name, even if its accessor looks like a getter.
+                .or(() -> beanGetter(members)
+                        .filter(any -> type.getKind() != ElementKind.RECORD)
+                        .map(GETTER::matcher)
+                        .filter(Matcher::matches)
+                        .map(name -> name.group(1).toLowerCase(Locale.ROOT) + name.group(2)))
+                .orElse(members.get(0).getSimpleName().toString());
+    }
+
     /** Returns the annotated names of a property, and those that follow from a getter or its field, the first member. */
     List<String> properties(List<Element> members, @Nullable String getter) {
         Stream<String> implicit = Stream.of(members.get(0).getSimpleName().toString());
@@ -136,16 +152,25 @@ final class JsonNaming {
             boolean isRelative = use.equals("MINIMAL_CLASS") && binary.startsWith(home);
             return List.of(isRelative ? binary.substring(home.length() - 1) : binary);
         }
-        Stream<String> listed = ClassHierarchy.withSupertypes(type)
-                .flatMap(each -> JsonAnnotations.find(each, "JsonSubTypes").stream())
-                .flatMap(subtypes -> JsonAnnotations.values(subtypes, "value"))
-                .flatMap(entry -> entry instanceof AnnotationMirror mirror ? listedNames(mirror) : Stream.empty());
-        Optional<String> own = JsonAnnotations.value(type, "JsonTypeName");
         // A mapper that writes the class alone may not know the subtypes of its base, and then uses the default.
         String unlisted = use.equals("NAME")
                 ? binary.replaceFirst(".*\\.", "")
                 : type.getSimpleName().toString();
-        return Stream.concat(listed, Stream.of(own.orElse(unlisted))).distinct().toList();
+        boolean isNamed = JsonAnnotations.value(type, "JsonTypeName").isPresent();
+        return Stream.concat(annotatedTypeNames().stream(), isNamed ? Stream.empty() : Stream.of(unlisted))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the names that {@code @JsonSubTypes} and {@code @JsonTypeName} give the type. */
+    List<String> annotatedTypeNames() {
+        Stream<String> listed = ClassHierarchy.withSupertypes(type)
+                .flatMap(each -> JsonAnnotations.find(each, "JsonSubTypes").stream())
+                .flatMap(subtypes -> JsonAnnotations.values(subtypes, "value"))
+                .flatMap(entry -> entry instanceof AnnotationMirror mirror ? listedNames(mirror) : Stream.empty());
+        return Stream.concat(listed, JsonAnnotations.value(type, "JsonTypeName").stream())
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     private Stream<String> listedNames(AnnotationMirror entry) {

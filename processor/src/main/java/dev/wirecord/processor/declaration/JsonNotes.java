@@ -17,7 +17,7 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 
 /**
- * Reports where the stored fields of a class differ from Jackson's properties. These are notes, because such classes have
+ * Reports where the stored fields of a record or class differ from Jackson's properties. These are notes, because such classes have
  * been released, and a mapper's configuration can overrule what the compiler sees.
  */
 final class JsonNotes {
@@ -30,11 +30,12 @@ final class JsonNotes {
         this.type = type;
     }
 
-    /** Checks the properties of the class. */
+    /** Checks the properties of the type. */
     void check() {
         Collection<Property> properties = context.properties(type).values();
         // Without Jackson, or without any visible property, no mapper with Jackson's defaults writes the class.
-        boolean isBean = hasJackson()
+        boolean hasJackson = context.hasType("com.fasterxml.jackson.annotation.JsonProperty");
+        boolean isBean = hasJackson
                 && properties.stream().anyMatch(each -> isVisible(each) && each.omission() == null)
                 && ClassHierarchy.withSupertypes(type).noneMatch(each -> JsonAnnotations.has(each, "JsonAutoDetect"));
         for (Property property : properties) {
@@ -43,12 +44,18 @@ final class JsonNotes {
             } else if (mayBeSecret(property)) {
                 checkOmitted(property, isBean);
             }
+            boolean isInJson = hasJackson && isVisible(property) && property.omission() == null;
+            if (context.isByName() && isInJson && property.isStored() && holdsData(property)) {
+                StoredNameNotes.checkProperty(context, property);
+            }
         }
     }
 
     private void checkOmitted(Property property, boolean isBean) {
         JsonOmission omission = property.omission();
-        if (omission != null && omission.isDirect()) {
+        if (omission != null && type.getKind() == ElementKind.RECORD) {
+            report(property, ClassProblem.RECORD_COMPONENT_OMITTED, omission.annotation());
+        } else if (omission != null && omission.isDirect()) {
             report(property, ClassProblem.CLASS_FIELD_IGNORED, omission.annotation());
         } else if (omission != null) {
             report(property, ClassProblem.CLASS_FIELD_OMITTED, "of " + omission.annotation());
@@ -61,19 +68,14 @@ final class JsonNotes {
         context.report(SourceAnchor.at(property.field()), problem, property.name(), type.getSimpleName(), detail);
     }
 
-    private boolean hasJackson() {
-        try {
-            return context.elements().getTypeElement("com.fasterxml.jackson.annotation.JsonProperty") != null;
-        } catch (RuntimeException e) {
-            // Eclipse's compiler throws for a missing type that a class file refers to, as TaggedFields does.
-            return false;
-        }
-    }
-
     /** Returns whether a field holds data, and has no annotation that shows that it is meant to be stored. */
     private boolean mayBeSecret(Property property) {
-        return !ClassHierarchy.typeOf(property.field()).equals(SealedConversion.TAGGED_FIELDS)
+        return holdsData(property)
                 && !context.annotation(property.field(), KafkaField.class).isPresent();
+    }
+
+    private static boolean holdsData(Property property) {
+        return !ClassHierarchy.typeOf(property.field()).equals(SealedConversion.TAGGED_FIELDS);
     }
 
     private void checkTransient(Property property) {
@@ -88,8 +90,9 @@ final class JsonNotes {
         }
     }
 
-    private static boolean isVisible(Property property) {
-        return property.field().getModifiers().contains(Modifier.PUBLIC)
+    private boolean isVisible(Property property) {
+        return type.getKind() == ElementKind.RECORD
+                || property.field().getModifiers().contains(Modifier.PUBLIC)
                 || isAnnotated(property.members())
                 || JsonNaming.beanGetter(property.members()).isPresent();
     }
@@ -146,12 +149,13 @@ final class JsonNotes {
             context.report(
                     SourceAnchor.at(type),
                     ClassProblem.CLASS_CONSTRUCTOR_DIFFERS,
-                    signature(chosen),
-                    signature(used.get(0)));
+                    signature(type, chosen),
+                    signature(type, used.get(0)));
         }
     }
 
-    private String signature(ExecutableElement creator) {
+    /** Returns a constructor or factory method as diagnostics name it. */
+    static String signature(TypeElement type, ExecutableElement creator) {
         String name = creator.getKind() == ElementKind.CONSTRUCTOR ? "" : "." + creator.getSimpleName();
         return type.getSimpleName() + name + "("
                 + String.join(

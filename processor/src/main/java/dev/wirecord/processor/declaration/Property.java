@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param rivals the other fields that have one of these accessors too, such as {@code Url} for {@code url}
  * @param members the elements whose annotations apply: the field, creator parameters, and accessors of all supertypes
  * @param storedName the schema name in an event by name, unless {@code @KafkaField(name)} is set
- * @param jsonNames the names that JSON may have, which depend on Jackson's version
+ * @param jsonName the name in JSON, apart from the letter case and separators of a naming strategy
+ * @param jsonNames the spellings that JSON input may have, which depend on Jackson's version
  * @param aliases the values of {@code @JsonAlias}
  * @param omission the annotation that keeps it out of JSON, if there is one
  */
@@ -27,6 +28,7 @@ public record Property(
         List<VariableElement> rivals,
         List<Element> members,
         String storedName,
+        String jsonName,
         List<String> jsonNames,
         List<String> aliases,
         @Nullable JsonOmission omission) {

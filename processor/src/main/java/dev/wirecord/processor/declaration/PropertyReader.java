@@ -91,6 +91,7 @@ final class PropertyReader {
                 rivals,
                 members,
                 storedName(field, members),
+                naming.property(members),
                 jsonNames,
                 JsonAnnotations.all(members, "JsonAlias")
                         .flatMap(alias -> JsonAnnotations.texts(alias, "value").stream())

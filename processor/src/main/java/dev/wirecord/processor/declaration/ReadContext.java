@@ -79,6 +79,16 @@ final class ReadContext {
         return types;
     }
 
+    /** Returns whether the compilation has a class. */
+    boolean hasType(String name) {
+        try {
+            return elements.getTypeElement(name) != null;
+        } catch (RuntimeException e) {
+            // Eclipse's compiler throws for a missing type that a class file refers to, as TaggedFields does.
+            return false;
+        }
+    }
+
     /** Returns the properties of a record or class by their fields. */
     Map<Element, Property> properties(TypeElement type) {
         return properties.computeIfAbsent(type, PropertyReader::read);

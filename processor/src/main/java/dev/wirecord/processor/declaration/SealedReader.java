@@ -72,6 +72,9 @@ final class SealedReader {
         List<FieldDeclaration> fields = new ArrayList<>();
         List<SealedConversion.Case> cases = new ArrayList<>();
         table.members().forEach((code, record) -> {
+            if (context.isByName()) {
+                StoredNameNotes.checkCase(context, record);
+            }
             String component = component(table.name(record), taken);
             fields.add(synthetic.tagged(component, records.apply(record, use.anchor()), use, code, about));
             cases.add(new SealedConversion.Case(ClassName.get(record), component));

@@ -2,6 +2,7 @@ package dev.wirecord.processor.declaration;
 
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEnum;
+import dev.wirecord.annotation.KafkaName;
 import dev.wirecord.annotation.KafkaRetired;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.annotation.KafkaValue;
@@ -28,8 +29,13 @@ import javax.lang.model.util.Types;
 public final class TypeAnnotations {
 
     /** The annotations that are checked. */
-    public static final List<Class<? extends Annotation>> ALL =
-            List.of(KafkaCode.class, KafkaEnum.class, KafkaRetired.class, KafkaUnknown.class, KafkaValue.class);
+    public static final List<Class<? extends Annotation>> ALL = List.of(
+            KafkaCode.class,
+            KafkaEnum.class,
+            KafkaName.class,
+            KafkaRetired.class,
+            KafkaUnknown.class,
+            KafkaValue.class);
 
     private final Elements elements;
     private final Types typeUtils;
@@ -62,6 +68,13 @@ public final class TypeAnnotations {
         } else if (annotation == KafkaEnum.class) {
             if (require(element.getKind() == ElementKind.ENUM, element, annotation, "an enum")) {
                 types.add((TypeElement) element);
+            }
+        } else if (annotation == KafkaName.class) {
+            boolean isStoredByName = element.getKind() == ElementKind.ENUM_CONSTANT
+                    && !AnnotationReader.of(element, KafkaCode.class).isPresent()
+                    && !AnnotationReader.of(element, KafkaUnknown.class).isPresent();
+            if (require(isStoredByName, element, annotation, "an enum constant without @KafkaCode or @KafkaUnknown")) {
+                types.add((TypeElement) owner);
             }
         } else if (annotation == KafkaValue.class) {
             if (require(isRecord, element, annotation, "a record with one component")) {

@@ -2,7 +2,6 @@ package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.JsonConversion;
-import java.util.stream.Stream;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -15,6 +14,9 @@ import javax.lang.model.type.WildcardType;
 final class TypeHints {
 
     static final String ADAPTER = "an adapter";
+
+    static final String JSON_DEPENDENCY =
+            ADAPTER + ", or add the dependency dev.wirecord:wirecord-json to store it as JSON";
 
     private TypeHints() {}
 
@@ -39,12 +41,8 @@ final class TypeHints {
                 return "List" + arguments;
             }
         }
-        if (Stream.of(JsonConversion.values()).anyMatch(json -> json.javaType().equals(name))) {
+        if (JsonConversion.EXPLICIT.stream().anyMatch(json -> json.javaType().equals(name))) {
             return ADAPTER + ": dev.wirecord.json.AsJson, from wirecord-json, stores JSON values" + naming("AsJson");
-        }
-        if (isJackson3Node(type)) {
-            return ADAPTER
-                    + " that converts it to a String, or declare it as Object or Map<String, Object> with AsJson. AsJson takes only the JsonNode of Jackson 2 (com.fasterxml.jackson.databind), because it is built on that version";
         }
         boolean isAbstract = type instanceof DeclaredType declared
                 && declared.asElement() instanceof TypeElement element
@@ -58,11 +56,6 @@ final class TypeHints {
 
     private static String adapter(String simple) {
         return ADAPTER + ": a class X with " + methods(simple) + naming("X");
-    }
-
-    /** Returns whether the type is a node of Jackson 3, which has the same simple name as that of Jackson 2. */
-    static boolean isJackson3Node(TypeMirror type) {
-        return TypeNames.qualified(type).equals("tools.jackson.databind.JsonNode");
     }
 
     /** Returns the hint for a type that a listed adapter fails to convert. */

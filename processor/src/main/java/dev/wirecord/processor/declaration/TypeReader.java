@@ -8,6 +8,7 @@ import dev.wirecord.processor.conversion.ConstantConversion;
 import dev.wirecord.processor.conversion.Conversion;
 import dev.wirecord.processor.conversion.ErrorConversion;
 import dev.wirecord.processor.conversion.FloatConversion;
+import dev.wirecord.processor.conversion.JsonConversion;
 import dev.wirecord.processor.conversion.LocalTimeConversion;
 import dev.wirecord.processor.conversion.OpenEnumConversion;
 import dev.wirecord.processor.conversion.Plain;
@@ -98,7 +99,7 @@ final class TypeReader {
         }
         return switch (type.getKind()) {
             case ARRAY -> array((ArrayType) type, use);
-            case DECLARED -> declared((DeclaredType) type, use);
+            case DECLARED -> implicitJson(type).orElseGet(() -> declared((DeclaredType) type, use));
             default -> primitive(name).orElseGet(() -> unsupported(type));
         };
     }
@@ -129,6 +130,26 @@ final class TypeReader {
                         Carrier.VALUE,
                         PRIMITIVES.getOrDefault(conversion.wireType(), ScalarType.STRING))
                 .convertedBy(conversion);
+    }
+
+    /** Returns the type for a conversion whose wire type is a buffer. */
+    static JavaType bytes(Conversion conversion) {
+        return JavaType.of(conversion.wireType(), Carrier.BYTE_BUFFER, ScalarType.BYTES)
+                .convertedBy(conversion);
+    }
+
+    /** Reads free-form JSON in an event by name, unless an adapter converts a part of it or may have been meant to. */
+    private Optional<JavaType> implicitJson(TypeMirror type) {
+        TypeName name = TypeName.get(type);
+        return JsonConversion.IMPLICIT.stream()
+                .filter(json -> context.isByName() && json.javaType().equals(name))
+                .filter(json -> Adapter.candidates(type)
+                        .allMatch(part -> matcher.find(part).isEmpty()
+                                && adapters.listedHint(part).isEmpty()))
+                .findFirst()
+                .map(json -> context.hasType(JsonConversion.IMPLICIT_CLASS)
+                        ? bytes(json)
+                        : JavaType.unsupported(name, TypeHints.JSON_DEPENDENCY));
     }
 
     private JavaType array(ArrayType type, TypeUse use) {

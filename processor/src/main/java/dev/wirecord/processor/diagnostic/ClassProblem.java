@@ -10,6 +10,9 @@ public enum ClassProblem implements ProblemType {
             "%s of %s cannot be set%s. %s, or add a public constructor with a parameter of the same name and type for each field without a setter%s."),
     CLASS_CONSTRUCTOR(
             "%s has no constructor that the codec can call. %s, or add a public one whose parameters have the names and types of its fields%s."),
+    CLASS_CREATOR_HIDDEN("The codec cannot call %s, because it is not accessible. %s%s."),
+    CLASS_FIELD_NAMES(
+            "The accessors of %s do not match the names of %s, so the codec cannot use them. Rename each field after its getter, such as %s to %s%s."),
     CLASS_PROPERTY_LOST(
             "%s() and %s(..) of %s have no field of that name, so their value would be lost. Give it the field %s or, if the value is derived from other fields, write `@JsonIgnore` on the getter or rename the setter."),
     CLASS_FIELD_IGNORED(
@@ -20,6 +23,12 @@ public enum ClassProblem implements ProblemType {
     CLASS_FIELD_OMITTED_HERE(
             Kind.NOTE,
             "%s of %s is stored, but Jackson omits it because of @%s on %s. If it must not be stored, use a class without that field here; otherwise write `@KafkaField` on it."),
+    RECORD_COMPONENT_OMITTED(
+            Kind.NOTE,
+            "%s of %s is stored, but Jackson omits it because of %s. If it must not be stored, remove it from the record; otherwise write `@KafkaField` on it."),
+    CLASS_HAS_SUBCLASS(
+            Kind.NOTE,
+            "%s has the subclass %s, whose instances encoding would reject. Declare this field with a sealed type or, if it never holds a subclass, write `@SuppressWarnings(\"wirecord\")` on it."),
     CLASS_PROPERTY_TRANSIENT(
             Kind.NOTE,
             "%s of %s is transient, so its value is lost, but Jackson stores it as a property. Remove `transient` or, if it need not be stored, write `@JsonIgnore` on it."),

@@ -36,6 +36,7 @@ public final class Diagnostics {
             // A class from a library may never have been compiled with the processor.
             boolean isAboutData = problem == ClassProblem.CLASS_FIELD_OMITTED
                     || problem == ClassProblem.CLASS_FIELD_OMITTED_HERE
+                    || problem == ClassProblem.RECORD_COMPONENT_OMITTED
                     || problem == ClassProblem.CLASS_PROPERTY_TRANSIENT;
             found.add(
                     new Found(anchor, problem.kind(), problem.text(anchor.place(), facts), isEssential || isAboutData));

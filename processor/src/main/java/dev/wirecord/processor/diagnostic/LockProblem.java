@@ -36,9 +36,9 @@ public enum LockProblem implements ProblemType {
     LOCK_CODE_NEW(
             "Code %s (%s) of %s is new, but %s. %s. Or, if all readers will be upgraded before the code is written, add the line `%1$s = %2$s` to the codes of %6$s in the wire lock. %7$s."),
     LOCK_NAME_REMOVED(
-            "Constant %s of %s is locked, but was renamed or removed. Restore it, because peers and stored data have its name%s. %s."),
+            "Constant %s of %s is locked, but was renamed or removed. If it was renamed, write `@KafkaName(\"%1$s\")` on it; otherwise restore it, because peers and stored data have its name%3$s. %4$s."),
     LOCK_NAME_NEW(
-            "Constant %s of %s is new, but %s. %s. Or, if all readers will be upgraded before it is written, add the line `\"%1$s\"` to the names of %5$s in the wire lock. %6$s."),
+            "Constant %s of %s is new, but %s. To add it, add the line `\"%1$s\"` to the names of %5$s in the wire lock, and upgrade all readers before it is written. Otherwise the field must keep its constants. %4$s. %6$s."),
     LOCK_SET_ELEMENT(
             "%s is new in the elements of the set %s, but readers of the locked versions %s do not see it, and would reject elements that differ only in it as duplicates. %s. %s."),
     LOCK_TAG_LAYOUT(

@@ -7,6 +7,7 @@ public enum TypeProblem implements ProblemType {
     ENUM_WITHOUT_CODES(
             "@KafkaEnum sets the width of codes, but %s has none. Write `@KafkaCode(0)`, `@KafkaCode(1)`, ... on its constants, or remove @KafkaEnum to encode their names."),
     ENUM_EMPTY("Enum %s has no constant that can be written. Add one without @KafkaUnknown."),
+    ENUM_NAME("%s cannot be stored as \"%s\", because %s. Write another name in @KafkaName."),
     ENUM_WIDTH("An enum cannot be encoded as %s. Write `type = byte.class`, `short.class` or `int.class`."),
     CODE_MISSING("%s has no code. Write `@KafkaCode(%s)`."),
     CODE_TAKEN("Code %s is already used by %s. Write `@KafkaCode(%s)` on the newer of the two."),
@@ -29,6 +30,15 @@ public enum TypeProblem implements ProblemType {
             "%s is nullable, so its default is null. Remove `defaultValue` or, if the field was released with it, remove `nullable`."),
     BY_NAME_CONFLICT(
             "%s has both @JsonProperty(\"%s\") and @JsonProperty(\"%s\"), but its name decides its tag. Choose one with `@KafkaField(name = ...)`."),
+    BY_NAME_JSON_NAME(
+            Kind.NOTE,
+            "%s is stored as %s, but its JSON name is \"%s\", so a copy that uses that name would not match it. Write `%s` on it or, if values are already stored, `%s`."),
+    BY_NAME_JSON_VALUE(
+            Kind.NOTE,
+            "%s is stored by the names of its constants, not by its @JsonValue, so every copy needs the same names. To confirm that, write `@SuppressWarnings(\"wirecord\")` on it."),
+    BY_NAME_UNWRAPPED(
+            Kind.NOTE,
+            "%s is stored as a nested struct despite @JsonUnwrapped, so a copy with flat fields would not find them. Nest them in every copy, and write `%s` on it."),
     BY_NAME_TAG("%s and %s have the same tag %s. Give the newer one another name, or `%s`."),
     BY_NAME_ATTRIBUTE(
             Kind.NOTE,

@@ -52,11 +52,18 @@ final class LookupTables {
                 ENUM_PREFIX + MethodNames.upperUnderscore(constants.javaType().simpleName()),
                 ParameterizedTypeName.get(RuntimeNames.ENUM_CODEC, constants.javaType()),
                 () -> CodeBlock.of(
-                        "$T.of($Z$T.class,$W$L,$W$L)",
+                        "$T.of($Z$T.class,$W$L,$W$L)$L",
                         RuntimeNames.ENUM_CODEC,
                         constants.javaType(),
                         fallback == null ? "null" : Literals.of(fallback),
-                        lists(constants.names())));
+                        lists(constants.names()),
+                        storedNames(constants)));
+    }
+
+    private static CodeBlock storedNames(NamedEnumConversion constants) {
+        List<String> pairs = new ArrayList<>();
+        constants.renamed().forEach((stored, constant) -> pairs.add(constant + "=" + stored));
+        return pairs.isEmpty() ? CodeBlock.of("") : CodeBlock.of("$Z.withStoredNames($L)", lists(pairs));
     }
 
     /** Returns the {@code SealedCases} constant of a sealed interface, whose struct has the given name. */

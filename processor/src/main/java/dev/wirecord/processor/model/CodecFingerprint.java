@@ -40,6 +40,8 @@ public final class CodecFingerprint {
             }
             for (FieldModel field : struct.schemaFields()) {
                 inputs.add(inputs(field));
+                // Only if there are any, so that released fingerprints stay valid.
+                inputs.addAll(AdapterNames.renamedConstants(field.conversion()).entrySet());
                 if (field.required() != null) {
                     inputs.add(inputs(field.declared()));
                 }

@@ -19,6 +19,13 @@ class LockedNamesTest extends OrderFixture {
     }
 
     @Test
+    void aRenamedConstantKeepsItsStoredNameWithTheAdvisedAnnotation() throws IOException {
+        release(order("0", "S s", "enum S { A, B }"));
+        assertRejected("write `@KafkaName(\"B\")` on it", clean(), order("0", "S s", "enum S { A, C }"));
+        release(order("0", "S s", "enum S { A, @KafkaName(\"B\") C }"));
+    }
+
+    @Test
     void namesStayLockedWhileTheComponentIsAString() throws IOException {
         release(order("0", "String s", ""));
         release(order("0", "S s", "enum S { A }"), MEANING);

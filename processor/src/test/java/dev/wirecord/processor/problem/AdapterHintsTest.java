@@ -3,7 +3,6 @@ package dev.wirecord.processor.problem;
 import static com.google.testing.compile.CompilationSubject.assertThat;
 
 import com.google.testing.compile.Compilation;
-import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.Sources;
 import org.junit.jupiter.api.Test;
@@ -30,20 +29,11 @@ class AdapterHintsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "@KafkaEvent(adapters = dev.wirecord.json.AsJson.class) record Order(%s details) {}",
-                "@KafkaEvent record Order(@KafkaField(adapter = dev.wirecord.json.AsJson.class) %s details) {}"
-            })
-    void theNodeOfJackson3IsToldFromThatOfJackson2(String declaration) {
-        Compilation compilation = Compilations.compile(
-                Sources.source("org.example.Order", declaration.formatted("tools.jackson.databind.JsonNode")),
-                JavaFileObjects.forSourceString(
-                        "tools.jackson.databind.JsonNode",
-                        "package tools.jackson.databind; public abstract class JsonNode {}"),
-                JavaFileObjects.forSourceString(
-                        "dev.wirecord.json.AsJson", "package dev.wirecord.json; public class AsJson {}"));
+    @ValueSource(strings = {"Object", "java.util.List<Object>", "java.util.Map<String, Object>"})
+    void freeFormJsonByNameNamesItsDependency(String type) {
+        Compilation compilation = Compilations.compile(Sources.source(
+                "org.example.Order", "@KafkaEvent(byName = true) record Order(" + type + " details) {}"));
         assertThat(compilation).hadErrorCount(1);
-        assertThat(compilation).hadErrorContaining("AsJson takes only the JsonNode of Jackson 2");
+        assertThat(compilation).hadErrorContaining("add the dependency dev.wirecord:wirecord-json");
     }
 }

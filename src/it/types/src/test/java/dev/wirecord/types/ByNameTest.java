@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaName;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
 import java.util.ArrayList;
@@ -54,6 +56,40 @@ class ByNameTest {
 
         assertEquals(3, copy.count());
         assertEquals(order, convert(NamedCopy.class, copy, NamedOrder.class));
+    }
+
+    enum OldStage {
+        NEW,
+        PAYED
+    }
+
+    enum Stage {
+        NEW,
+        @KafkaName("PAYED")
+        PAID
+    }
+
+    @KafkaEvent(byName = true)
+    record OldStages(OldStage one, OpenEnum<OldStage> open, Map<OldStage, String> keys, OldStage missing) {}
+
+    @KafkaEvent(byName = true)
+    record Stages(
+            Stage one,
+            OpenEnum<Stage> open,
+            Map<Stage, String> keys,
+
+            @KafkaField(nullable = "none", defaultValue = "PAID")
+            Stage missing) {}
+
+    @Test
+    void aRenamedConstantKeepsItsStoredName() {
+        OldStages old = new OldStages(OldStage.PAYED, OpenEnum.of(OldStage.PAYED), Map.of(OldStage.PAYED, "a"), null);
+        Stages renamed = new Stages(Stage.PAID, OpenEnum.of(Stage.PAID), Map.of(Stage.PAID, "a"), Stage.PAID);
+
+        assertEquals(renamed, convert(OldStages.class, old, Stages.class));
+        assertEquals(
+                new OldStages(old.one(), old.open(), old.keys(), OldStage.PAYED),
+                convert(Stages.class, renamed, OldStages.class));
     }
 
     enum Speed {

@@ -46,6 +46,7 @@ final class TimeMappings {
                     JSON,
                     JSON_NON_NULL,
                     JSON_OBJECT,
+                    JSON_ARRAY,
                     DECIMAL,
                     OPTIONAL,
                     MAP,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The adapter for free-form JSON. With {@code @KafkaField(adapter = AsJson.class)}, an {@code Object}, a
- * {@code Map<String, Object>} or a Jackson {@code JsonNode} is encoded as bytes: compact UTF-8 JSON, with keys sorted by
+ * {@code Map<String, Object>} or a {@code JsonNode} of Jackson 2 or 3 is encoded as bytes: compact UTF-8 JSON, with keys sorted by
  * their UTF-8 bytes.
  *
  * <p>Numbers keep their value, but not their class. An integer decodes as the smallest of {@code Integer}, {@code Long}

@@ -110,7 +110,8 @@ class FormatVectorsTest {
             @KafkaField(absent = "-1") OptionalInt epoch,
             @KafkaField(nullable = "0+") @Nullable Point home,
 
-            @KafkaField(tag = 0, versions = "1+", nullable = "1+") @Nullable Point away) {}
+            @KafkaField(tag = 0, versions = "1+", nullable = "1+") @Nullable
+            Point away) {}
 
     @KafkaEvent
     record Sorted(
@@ -197,6 +198,9 @@ class FormatVectorsTest {
     @KafkaEvent
     record Gauge(@KafkaField(tag = 0, defaultValue = "NaN") double limit) {}
 
+    @KafkaEvent(byName = true)
+    record Call(List<Object> arguments) {}
+
     private static final List<MessageCodec<?>> CODECS = List.of(
             FormatVectorsTest_StoredScalarsCodec.INSTANCE,
             FormatVectorsTest_StoredTimesCodec.INSTANCE,
@@ -207,7 +211,8 @@ class FormatVectorsTest {
             FormatVectorsTest_AccountCodec.INSTANCE,
             FormatVectorsTest_ParcelCodec.INSTANCE,
             FormatVectorsTest_ReadingCodec.INSTANCE,
-            FormatVectorsTest_GaugeCodec.INSTANCE);
+            FormatVectorsTest_GaugeCodec.INSTANCE,
+            FormatVectorsTest_CallCodec.INSTANCE);
 
     @Test
     void theSchemasAreThoseOfTheCodecs() throws IOException {

@@ -38,7 +38,8 @@ final class OtherValues {
                     .filter(constant -> !constant.equals(value))
                     .toList();
         }
-        return kind.isJson() ? List.of(ByteBuffer.wrap("{\"x\":1}".getBytes(StandardCharsets.UTF_8))) : ofScalar(value);
+        String json = kind == Kind.JSON_ARRAY ? "[\"x\"]" : "{\"x\":1}";
+        return kind.isJson() ? List.of(ByteBuffer.wrap(json.getBytes(StandardCharsets.UTF_8))) : ofScalar(value);
     }
 
     /** Changes the unscaled value of a decimal, the seconds of a time, or the value of an optional. */

@@ -28,6 +28,9 @@ final class RandomJson {
     }
 
     String next(Kind kind, boolean edgeCases) {
+        if (kind == Kind.JSON_ARRAY) {
+            return edgeCases ? array(0) : "[" + chance.below(100) + "]";
+        }
         if (!edgeCases) {
             // Has no null, which a constructor that calls Map.copyOf would reject.
             return "{\"id\":" + chance.below(100) + "}";

@@ -20,10 +20,12 @@ final class JsonValueForm extends CheckedStringForm {
 
     private @Nullable Object parse(String text) {
         try {
-            if (kind == Kind.JSON_OBJECT) {
-                return JsonValueReader.readObject(text);
-            }
-            return kind == Kind.JSON_NON_NULL ? JsonValueReader.readNonNull(text) : JsonValueReader.read(text);
+            return switch (kind) {
+                case JSON_OBJECT -> JsonValueReader.readObject(text);
+                case JSON_ARRAY -> JsonValueReader.readArray(text);
+                case JSON_NON_NULL -> JsonValueReader.readNonNull(text);
+                default -> JsonValueReader.read(text);
+            };
         } catch (IllegalArgumentException e) {
             throw Mismatch.of("the string " + JsonWords.quote(text), expected() + ": " + e.getMessage());
         }

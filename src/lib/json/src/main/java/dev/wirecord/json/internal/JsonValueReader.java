@@ -63,6 +63,15 @@ public final class JsonValueReader {
         throw new IllegalArgumentException("the top-level JSON value must be an object");
     }
 
+    /** Parses a JSON array. */
+    @SuppressWarnings("unchecked") // Only array() creates lists.
+    public static List<@Nullable Object> readArray(String text) {
+        if (read(text) instanceof List<?> list) {
+            return (List<@Nullable Object>) list;
+        }
+        throw new IllegalArgumentException("the top-level JSON value must be an array");
+    }
+
     private static Optional<Object> root(JsonParser parser) throws IOException {
         return Optional.ofNullable(value(parser));
     }

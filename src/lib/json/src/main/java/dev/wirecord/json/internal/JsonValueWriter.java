@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,21 +26,43 @@ public final class JsonValueWriter {
     /** The keys and indexes that lead to the current value. */
     private final List<Object> path = new ArrayList<>();
 
-    /** Whether nodes are accepted. Outside a tree, a node would decode as a map or list, which is not equal to it. */
-    private final boolean isTree;
+    /** Converts one level of a value to the JDK's types, and returns anything else unchanged. */
+    private final Function<Object, @Nullable Object> converter;
 
-    private JsonValueWriter(boolean isTree) {
-        this.isTree = isTree;
+    private final String allowed;
+    private final String advice;
+
+    private JsonValueWriter(Function<Object, @Nullable Object> converter, String allowed, String advice) {
+        this.converter = converter;
+        this.allowed = allowed;
+        this.advice = advice;
     }
 
-    /** Writes a value of the JDK's types, and throws {@link IllegalArgumentException} if it is not a JSON value. */
+    /**
+     * Writes a value of the JDK's types, and throws {@link IllegalArgumentException} if it is not a JSON value. A node is
+     * none, because it would decode as a map or list, which is not equal to it.
+     */
     public static String write(@Nullable Object value) {
-        return new JsonValueWriter(/* isTree= */ false).document(value);
+        return new JsonValueWriter(each -> each, "a Map, List, String, Number, Boolean or null", "").document(value);
     }
 
-    /** Writes a tree, and throws {@link IllegalArgumentException} if it is not a JSON value. */
+    /** Writes as {@link #write} does, but accepts UUIDs, enums and times too. */
+    public static String writeImplicit(Object value) {
+        return new JsonValueWriter(
+                        ImplicitStrings::convert,
+                        "a Map, List, String, Number, Boolean, UUID, enum, java.time value or null",
+                        ". To store other classes, give the field an adapter whose toWire calls convertValue of your ObjectMapper; see \"Free-form JSON\" in the manual's reference/events.md")
+                .document(value);
+    }
+
+    /** Writes a tree of Jackson 2, and throws {@link IllegalArgumentException} if it is not a JSON value. */
     public static String writeTree(JsonNode tree) {
-        return new JsonValueWriter(/* isTree= */ true).document(tree);
+        return writeTree(tree, node -> JsonNodes.unwrap((JsonNode) node));
+    }
+
+    /** Writes a tree, given a function that converts a node but not its children. */
+    public static String writeTree(Object tree, Function<Object, @Nullable Object> unwrap) {
+        return new JsonValueWriter(unwrap, "an object, array, text, number, boolean or null node", "").document(tree);
     }
 
     private String document(@Nullable Object value) {
@@ -48,7 +71,7 @@ public final class JsonValueWriter {
     }
 
     private void value(@Nullable Object given) {
-        Object value = isTree && given instanceof JsonNode node ? JsonNodes.unwrap(node) : given;
+        Object value = given == null ? null : converter.apply(given);
         if (value == null || value instanceof Boolean) {
             out.append(value);
         } else if (value instanceof String text) {
@@ -60,10 +83,8 @@ public final class JsonValueWriter {
         } else if (value instanceof Map<?, ?> map) {
             object(map);
         } else {
-            String allowed = isTree
-                    ? "an object, array, text, number, boolean or null node"
-                    : "a Map, List, String, Number, Boolean or null";
-            throw invalid("a JSON value must be " + allowed + ", but was " + typeOf(value));
+            throw new IllegalArgumentException(
+                    "a JSON value must be " + allowed + ", but was " + typeOf(value) + location() + advice);
         }
     }
 

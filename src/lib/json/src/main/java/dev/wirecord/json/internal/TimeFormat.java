@@ -125,6 +125,7 @@ public sealed interface TimeFormat {
                     JSON,
                     JSON_NON_NULL,
                     JSON_OBJECT,
+                    JSON_ARRAY,
                     DECIMAL,
                     OPTIONAL,
                     MAP,

@@ -86,6 +86,7 @@ public final class JavaValueText {
                     JSON,
                     JSON_NON_NULL,
                     JSON_OBJECT,
+                    JSON_ARRAY,
                     DECIMAL,
                     OPTIONAL,
                     MAP,
