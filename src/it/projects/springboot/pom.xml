@@ -14,7 +14,7 @@
   <groupId>org.example</groupId>
   <artifactId>springboot</artifactId>
   <version>1.0</version>
-  <description>Two Spring Boot applications: org.example has a listener whose tests share one context and one mock broker, and its fault sweep; com.example moves from JSON to Wirecord. In net.example, a consumer has a smaller copy of a Lombok event.</description>
+  <description>Two Spring Boot applications: org.example has a listener whose tests share one context and one mock broker, and its fault sweep; com.example moves from JSON to Wirecord, and dev.example runs its settings with shared and unmigrated topics. In net.example, a consumer has a smaller copy of a Lombok event.</description>
 
   <dependencies>
     <dependency>

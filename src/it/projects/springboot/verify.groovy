@@ -17,11 +17,12 @@ assert sources[1].contains(shown[1].replaceFirst(/\n}\z/, ''))
 
 // The migration chapter shows the record and the properties of the application that moved.
 assert new File(basedir, 'target/surefire-reports/TEST-com.example.MigrationTest.xml').text.contains('tests="2"')
+assert new File(basedir, 'target/surefire-reports/TEST-dev.example.TopicsTest.xml').text.contains('tests="5"')
 def migration = new File(basedir, '../../../../site/guide/11-migration.md').text
 def blocks = { language -> (migration =~ /(?s)```${language}\n(.*?)```/).collect { it[1] } }
 def event = new File(basedir, 'src/main/java/com/example/OrderEvent.java').text
 assert event.replaceAll(/\s/, '').endsWith(blocks('java')[0].replaceAll(/\s/, ''))
-assert blocks('properties') == ['read', 'fallback', 'dryrun', 'write']
+assert blocks('properties') == ['read', 'fallback', 'dryrun', 'write', 'some']
         .collect { new File(basedir, "src/main/resources/billing-${it}.properties").text }
 
 // Chapter 4 shows the Lombok event of which a consumer has a smaller copy.

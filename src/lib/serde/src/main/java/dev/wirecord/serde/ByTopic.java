@@ -1,5 +1,6 @@
 package dev.wirecord.serde;
 
+import dev.wirecord.codec.MessageCodec;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The codec or encoder for each topic of a client. Thread-safe.
+ *
+ * <p>The rules for topic names and source headers are frozen. Where they do not suffice, users enable the {@link TypeHeader}.
  *
  * @param <V> the codec or encoder
  */
@@ -22,10 +25,17 @@ final class ByTopic<V> {
     private final Map<String, V> mapped;
     private final @Nullable V unmapped;
     private final boolean isKey;
+    private final boolean usesTypeHeader;
     private final Map<String, Route<V>> cache = new ConcurrentHashMap<>();
+    private final Map<MessageCodec<?>, String> typeNames = new ConcurrentHashMap<>();
 
     /** Creates a mapping; {@code isKey} selects the configs that errors name. */
     ByTopic(Map<String, V> mapped, @Nullable V unmapped, boolean isKey) {
+        this(mapped, unmapped, isKey, /* usesTypeHeader= */ false);
+    }
+
+    private ByTopic(Map<String, V> mapped, @Nullable V unmapped, boolean isKey, boolean usesTypeHeader) {
+        this.usesTypeHeader = usesTypeHeader;
         this.mapped = Map.copyOf(mapped);
         this.unmapped = unmapped;
         this.isKey = isKey;
@@ -35,8 +45,27 @@ final class ByTopic<V> {
         return new ByTopic<>(Map.of(), value, /* isKey= */ false);
     }
 
+    ByTopic<V> withTypeHeader(boolean isEnabled) {
+        return new ByTopic<>(mapped, unmapped, isKey, isEnabled);
+    }
+
+    boolean usesTypeHeader() {
+        return usesTypeHeader;
+    }
+
+    /** Returns the type header's value for one of this mapping's codecs. */
+    String typeName(MessageCodec<?> codec) {
+        return typeNames.computeIfAbsent(codec, TypeHeader::nameOf);
+    }
+
+    /** Returns whether the topic itself is listed. */
+    boolean hasEntry(@Nullable String topic) {
+        return topic != null && mapped.containsKey(topic);
+    }
+
     /** Returns the entry for a record by its topic and headers, else the one for unmapped topics or null. */
-    @Nullable V find(@Nullable String topic, @Nullable Headers headers) {
+    @Nullable
+    V find(@Nullable String topic, @Nullable Headers headers) {
         if (mapped.isEmpty() || topic == null) {
             return unmapped;
         }
@@ -57,13 +86,16 @@ final class ByTopic<V> {
 
     /** Returns whether a header shows that a framework republishes the record to a topic without its own entry. */
     boolean isRepublished(String topic, @Nullable Headers headers) {
-        return !mapped.containsKey(topic)
-                && SourceHeader.of(headers).stream().anyMatch(header -> applies(header, topic));
+        return !hasEntry(topic) && SourceHeader.of(headers).stream().anyMatch(header -> applies(header, topic));
     }
 
     // Kafka Streams copies headers to unrelated topics, so a header alone never overrides a config.
     private boolean applies(SourceHeader header, String topic) {
-        return (unmapped == null && route(topic).dependsOnHeaders()) || header.confirms(topic);
+        Route<V> route = route(topic);
+        // A Quarkus retry topic has the name of a channel, which only SmallRye's header can correct.
+        boolean isUndecided =
+                unmapped == null && route.dependsOnHeaders() && (route.value() == null || header.isSmallRye());
+        return isUndecided || header.confirms(topic);
     }
 
     private Route<V> route(String topic) {
@@ -82,7 +114,8 @@ final class ByTopic<V> {
     }
 
     /** Returns the entry of the topic, else that of the topic that it is named after, else null. */
-    @Nullable V entry(String topic) {
+    @Nullable
+    V entry(String topic) {
         return (unmapped == null ? TopicNames.withoutSuffixes(topic) : TopicNames.withoutStandardSuffixes(topic))
                 .filter(mapped::containsKey)
                 .findFirst()
@@ -94,7 +127,8 @@ final class ByTopic<V> {
         return mapped;
     }
 
-    @Nullable V unmapped() {
+    @Nullable
+    V unmapped() {
         return unmapped;
     }
 

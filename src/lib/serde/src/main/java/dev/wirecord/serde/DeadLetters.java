@@ -17,7 +17,7 @@ final class DeadLetters {
     /** Returns an encoder without a ceiling for the value's class, or null if the record or the class does not qualify. */
     static <T> @Nullable ValueEncoder<T> encoder(
             ByTopic<ValueEncoder<T>> mapping, @Nullable String topic, @Nullable Headers headers, T value) {
-        if (topic == null || mapping.mapped().containsKey(topic)) {
+        if (topic == null || mapping.hasEntry(topic)) {
             return null;
         }
         boolean isRepublished = mapping.isRepublished(topic, headers);
@@ -28,13 +28,19 @@ final class DeadLetters {
         }
         boolean holdsDeadLetters = TopicNames.hasDeadLetterSuffix(topic)
                 || (TopicNames.hasDeadLetterPrefix(topic) && (isRepublished || mapping.unmapped() == null));
+        ValueEncoder<T> listed = mapping.find(topic, headers);
+        boolean isOtherClass = listed == null || listed.forClassOf(value) == null;
+        ValueEncoder<T> named = isOtherClass ? TypeHeader.encoder(mapping, topic, headers, value) : null;
+        if (named != null && (holdsDeadLetters || !SourceHeader.of(headers).isEmpty())) {
+            return named.withoutCeiling();
+        }
         if (!holdsDeadLetters) {
             return null;
         }
         // A reader of orders-dlt expects the class of orders, and could misread any other.
         ValueEncoder<T> source = mapping.entry(topic);
         return (source == null ? mapping.all() : Stream.of(source))
-                .map(listed -> listed.forClassOf(value))
+                .map(each -> each.forClassOf(value))
                 .filter(Objects::nonNull)
                 .min(Comparator.comparing(ValueEncoder::versions))
                 .map(ValueEncoder::withoutCeiling)

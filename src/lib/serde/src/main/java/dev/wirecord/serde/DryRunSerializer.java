@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * decodes each value in memory, and has the previous serializer write the copy too. Thread-safe, as far as that one is.
  *
  * <p>It logs one warning for each class and field that cannot be written or read, that is lost or changed, or that would
- * be stored although the JSON omits it. The order of sets and maps is ignored. It also logs the number of checked values,
- * at each power of ten and when it is closed.
+ * be stored although the JSON omits it. The order of sets and maps is ignored. It also logs the number and the classes of the
+ * checked values: for each new class, at each power of ten, and when it is closed.
  *
  * <p>The check never fails or changes a send, and never logs a value. It runs in the sending thread, and calls the previous
  * serializer again, with other headers. To find omitted fields, it also decodes copies with one altered field, once for
@@ -37,6 +39,9 @@ public final class DryRunSerializer<T> implements Serializer<T> {
     /** The config for the previous serializer: a {@code Class} or its name. It is configured with the client's configs. */
     public static final String SERIALIZER_CONFIG = "wirecord.value.dry.run.serializer";
 
+    /** The config for {@link #withDeserializer}: a {@code Class} or its name. It is configured with the client's configs. */
+    public static final String DESERIALIZER_CONFIG = "wirecord.value.dry.run.deserializer";
+
     /** The config for {@link #withSampleInterval}. The default is 1, which checks every value. */
     public static final String SAMPLE_INTERVAL_CONFIG = "wirecord.value.dry.run.sample.interval";
 
@@ -45,12 +50,17 @@ public final class DryRunSerializer<T> implements Serializer<T> {
     // A client that creates topic names without end must not fill the heap or the log.
     private static final int MAX_FINDINGS = 1_000;
 
-    private record Settings<T>(ByTopic<ValueEncoder<T>> encoders, Serializer<? super T> previous, int interval) {}
+    private record Settings<T>(
+            ByTopic<ValueEncoder<T>> encoders,
+            Serializer<? super T> previous,
+            @Nullable Deserializer<?> reader,
+            int interval) {}
 
     private final boolean configurable;
     private final Set<String> findings = new LinkedHashSet<>();
     private final ValueCheck check = new ValueCheck(this::report);
     private final AtomicLong checked = new AtomicLong();
+    private final Set<String> checkedClasses = new ConcurrentSkipListSet<>();
     private final ClassValue<AtomicLong> sent = new Counters();
     private volatile @Nullable Settings<T> settings;
 
@@ -74,7 +84,7 @@ public final class DryRunSerializer<T> implements Serializer<T> {
         Objects.requireNonNull(previous, "previous must not be null");
         ValueEncoder<T> encoder =
                 ValueEncoder.ofEvent(SerdeConfigs.codecOf(eventType), WirecordSerde.VALUE_VERSION_CONFIG);
-        return new DryRunSerializer<>(new Settings<>(ByTopic.forAll(encoder), previous, 1));
+        return new DryRunSerializer<>(new Settings<>(ByTopic.forAll(encoder), previous, null, 1));
     }
 
     /**
@@ -87,11 +97,25 @@ public final class DryRunSerializer<T> implements Serializer<T> {
         if (interval < 1) {
             throw new IllegalArgumentException("interval must be positive, but was " + interval);
         }
-        return new DryRunSerializer<>(new Settings<>(settings().encoders, settings().previous, interval));
+        return new DryRunSerializer<>(
+                new Settings<>(settings().encoders, settings().previous, settings().reader, interval));
     }
 
     /**
-     * Reads the configs of this class and those of {@link WirecordSerializer}, and configures the previous serializer. A
+     * Returns a new dry run that also compares what consumers read: the object that the previous deserializer returns, and the
+     * one that {@link WirecordDeserializer} would return. That finds an initializer that JSON keeps, and Wirecord sets to null.
+     * It compares the fields that are not transient, by reflection. The dry run configures and closes the deserializer.
+     *
+     * @throws IllegalStateException if this serializer is neither from {@link #of} nor configured
+     */
+    public DryRunSerializer<T> withDeserializer(Deserializer<? extends T> previous) {
+        Objects.requireNonNull(previous, "previous must not be null");
+        return new DryRunSerializer<>(
+                new Settings<>(settings().encoders, settings().previous, previous, settings().interval));
+    }
+
+    /**
+     * Reads the configs of this class and those of {@link WirecordSerializer}, and configures the previous serializer and deserializer. A
      * serializer from {@link #of} only does the latter.
      *
      * @throws ConfigException if one is missing or invalid
@@ -102,10 +126,23 @@ public final class DryRunSerializer<T> implements Serializer<T> {
             if (isKey) {
                 throw new ConfigException("DryRunSerializer is only for values, because keys must keep their bytes");
             }
-            settings =
-                    new Settings<>(new SerdeConfigs(configs, isKey).encoders(), previous(configs), interval(configs));
+            ByTopic<ValueEncoder<T>> encoders = new SerdeConfigs(configs, isKey).encoders();
+            settings = new Settings<>(
+                    encoders.withTypeHeader(TypeHeader.isEnabled(configs, isKey)),
+                    previous(configs),
+                    reader(configs),
+                    interval(configs));
         }
-        settings().previous.configure(configs, isKey);
+        Settings<T> current = settings();
+        current.previous.configure(configs, isKey);
+        if (current.reader != null) {
+            current.reader.configure(configs, isKey);
+        }
+    }
+
+    private static @Nullable Deserializer<?> reader(Map<String, ?> configs) {
+        Object type = configs.get(DESERIALIZER_CONFIG);
+        return type == null ? null : SerdeConfigs.instantiate(DESERIALIZER_CONFIG, type, Deserializer.class);
     }
 
     @SuppressWarnings("unchecked") // Only the user can make a client's type arguments match its configs.
@@ -160,7 +197,8 @@ public final class DryRunSerializer<T> implements Serializer<T> {
                         + e.getClass().getName());
             }
             long count = checked.incrementAndGet();
-            if (Long.toString(count).matches("10*")) {
+            if (checkedClasses.add(data.getClass().getSimpleName())
+                    || Long.toString(count).matches("10*")) {
                 logSummary();
             }
         }
@@ -177,6 +215,9 @@ public final class DryRunSerializer<T> implements Serializer<T> {
         ValueEncoder<T> listed = current.encoders.find(topic, headers);
         ValueEncoder<T> encoder = listed == null ? null : listed.forClassOf(data);
         if (encoder == null) {
+            encoder = TypeHeader.encoder(current.encoders, topic, headers, data);
+        }
+        if (encoder == null) {
             encoder = DeadLetters.encoder(current.encoders, topic, headers, data);
         }
         if (encoder == null) {
@@ -184,6 +225,16 @@ public final class DryRunSerializer<T> implements Serializer<T> {
                     + topic);
         } else {
             check.run(encoder, data, bytes, value -> write(current.previous, topic, copy(headers), value));
+            Deserializer<?> reader = current.reader;
+            if (reader != null) {
+                // A deserializer may remove headers, as Spring's does with __TypeId__.
+                ReadCheck.run(
+                                encoder,
+                                data,
+                                () -> Fallback.deserialize(
+                                        reader, topic, copy(headers), bytes == null ? null : bytes.clone()))
+                        .forEach(this::report);
+            }
         }
     }
 
@@ -208,7 +259,7 @@ public final class DryRunSerializer<T> implements Serializer<T> {
         LOG.log(
                 Level.INFO,
                 "Dry run: values checked: " + checkedValues() + ", findings: "
-                        + findings().size());
+                        + findings().size() + ", classes: " + checkedClasses);
     }
 
     /** Returns the findings so far, each of which starts with a class and usually a field. Their wording may change. */
@@ -223,13 +274,16 @@ public final class DryRunSerializer<T> implements Serializer<T> {
         return checked.get();
     }
 
-    /** Logs the number of checked values, and closes the previous serializer. */
+    /** Logs the number of checked values, and closes the previous serializer and deserializer. */
     @Override
     public void close() {
         Settings<T> current = settings;
         if (current != null) {
             logSummary();
             current.previous.close();
+            if (current.reader != null) {
+                current.reader.close();
+            }
         }
     }
 

@@ -26,7 +26,11 @@ final class Failures {
                 ? "no record class is configured: create this instance with of(..), or call configure(..) first"
                 : "no record class is configured for this topic: add it to "
                         + SerdeConfigs.topicsConfig(mapping.isKey()) + ", or set "
-                        + SerdeConfigs.classConfig(mapping.isKey()) + " for all unmapped topics";
+                        + SerdeConfigs.classConfig(mapping.isKey()) + " for all unmapped topics"
+                        + (isSerializing || mapping.isKey()
+                                ? ""
+                                : ". If the topic stays in its previous format, add it to "
+                                        + WirecordSerde.VALUE_FALLBACK_TOPICS_CONFIG);
         String start = isSerializing
                 ? "Failed to serialize data" + where("for", topic)
                 : "Failed to deserialize data" + where("from", topic);
@@ -43,9 +47,7 @@ final class Failures {
 
     /** Returns the warning about a value that the serializer has rejected. */
     static String rejected(RuntimeException failure) {
-        return failure.getMessage()
-                + ". If the caller ignores this exception, as Quarkus does for retry and dead letter"
-                + " topics, the value is lost. This is logged once for each topic and cause";
+        return failure.getMessage() + ". This is logged once for each topic and cause";
     }
 
     /** Identifies the cause of a failure. Unlike its message, the result does not vary with the value. */

@@ -3,6 +3,7 @@ package dev.wirecord.serde;
 import dev.wirecord.codec.MessageCodec;
 import java.io.Serializable;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.SerializationException;
@@ -16,11 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <P> what the previous deserializer returns
  * @param converter converts that to the record; null if it is the record
+ * @param topics those that stay in the previous format, and have no record class; null in the streams of earlier releases
  */
 record Fallback<P>(
         FallbackFormat format,
         Deserializer<P> deserializer,
-        @Nullable Function<? super P, ?> converter) implements Serializable {
+        @Nullable Function<? super P, ?> converter,
+        @Nullable Set<String> topics)
+        implements Serializable {
 
     // What RFC 8259 allows at the start of a text, and the first byte of a UTF-8 byte order mark.
     private static final String JSON_STARTS = "{[\"-0123456789tfn \t\n\r\u00ef";
@@ -32,6 +36,25 @@ record Fallback<P>(
     Fallback {
         Objects.requireNonNull(format, "format must not be null");
         Objects.requireNonNull(deserializer, "fallback must not be null");
+    }
+
+    Fallback(FallbackFormat format, Deserializer<P> deserializer, @Nullable Function<? super P, ?> converter) {
+        this(format, deserializer, converter, null);
+    }
+
+    Fallback<P> withTopics(Set<String> names) {
+        return new Fallback<>(format, deserializer, converter, names.isEmpty() ? null : Set.copyOf(names));
+    }
+
+    /** Returns whether a topic stays in the previous format, or is a retry or dead letter topic of one that does. */
+    boolean covers(@Nullable String topic, ByTopic<?> mapping) {
+        return topics != null
+                && topic != null
+                && TopicNames.withoutStandardSuffixes(topic)
+                        .filter(name -> topics.contains(name) || mapping.hasEntry(name))
+                        .findFirst()
+                        .filter(topics::contains)
+                        .isPresent();
     }
 
     /**
@@ -98,9 +121,7 @@ record Fallback<P>(
 
     /** Reads data that it {@linkplain #accepts accepts}. The previous deserializer's exceptions are not wrapped. */
     <T> @Nullable T read(Class<T> recordType, @Nullable String topic, @Nullable Headers headers, byte[] data) {
-        P previous = headers == null
-                ? deserializer.deserialize(topic, data)
-                : deserializer.deserialize(topic, headers, data);
+        P previous = deserialize(deserializer, topic, headers, data);
         if (previous == null) {
             return null;
         }
@@ -118,5 +139,11 @@ record Fallback<P>(
                             + ". Configure its target type, or pass a converter to withFallback");
         }
         return recordType.cast(value);
+    }
+
+    /** Calls a deserializer as a consumer would, which never passes null as the headers. */
+    static <P> @Nullable P deserialize(
+            Deserializer<P> deserializer, @Nullable String topic, @Nullable Headers headers, byte @Nullable [] data) {
+        return headers == null ? deserializer.deserialize(topic, data) : deserializer.deserialize(topic, headers, data);
     }
 }

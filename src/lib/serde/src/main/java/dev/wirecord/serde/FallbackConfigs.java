@@ -2,10 +2,13 @@ package dev.wirecord.serde;
 
 import static dev.wirecord.serde.WirecordSerde.VALUE_FALLBACK_DESERIALIZER_CONFIG;
 import static dev.wirecord.serde.WirecordSerde.VALUE_FALLBACK_FORMAT_CONFIG;
+import static dev.wirecord.serde.WirecordSerde.VALUE_FALLBACK_TOPICS_CONFIG;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,29 @@ final class FallbackConfigs {
         Deserializer<?> previous =
                 SerdeConfigs.instantiate(VALUE_FALLBACK_DESERIALIZER_CONFIG, type, Deserializer.class);
         return new Fallback<>(parsed, previous, null);
+    }
+
+    /** Returns the fallback with the topics that stay in its format. */
+    static @Nullable Fallback<?> withTopics(
+            @Nullable Fallback<?> fallback, Map<String, ?> configs, ByTopic<?> mapping) {
+        Set<String> topics = new HashSet<>(SerdeConfigs.list(configs, VALUE_FALLBACK_TOPICS_CONFIG, "topic names"));
+        for (String topic : topics) {
+            if (!topic.matches(SerdeConfigs.TOPIC)) {
+                throw new ConfigException(
+                        VALUE_FALLBACK_TOPICS_CONFIG, topic, "each entry must be an exact topic name");
+            }
+            if (mapping.hasEntry(topic)) {
+                throw new ConfigException(
+                        VALUE_FALLBACK_TOPICS_CONFIG,
+                        topic,
+                        "it must not also be in " + WirecordSerde.VALUE_TOPICS_CONFIG);
+            }
+        }
+        if (fallback == null && !topics.isEmpty()) {
+            throw new ConfigException("Missing required config " + VALUE_FALLBACK_DESERIALIZER_CONFIG
+                    + ": set it to the class name of the deserializer for " + VALUE_FALLBACK_TOPICS_CONFIG);
+        }
+        return fallback == null ? null : fallback.withTopics(topics);
     }
 
     /** Configures a fallback with the consumer's configs, as it was configured when it was the only deserializer. */

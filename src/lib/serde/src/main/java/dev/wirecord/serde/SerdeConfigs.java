@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the record classes and their versions from a client's configs, for either keys or values. */
 final class SerdeConfigs {
 
-    private static final Pattern ENTRY = Pattern.compile("([a-zA-Z0-9._-]+)\\s*:([^:]+)(?::([^:]+))?");
+    static final String TOPIC = "[a-zA-Z0-9._-]+";
+
+    private static final Pattern ENTRY = Pattern.compile("(" + TOPIC + ")\\s*:([^:]+)(?::([^:]+))?");
 
     private final Map<String, ?> configs;
     private final boolean isKey;
@@ -85,17 +87,22 @@ final class SerdeConfigs {
     }
 
     private List<String> entries() {
+        return list(configs, topicsConfig, "topic:class");
+    }
+
+    /** Reads a list config; {@code content} describes its entries in errors. */
+    static List<String> list(Map<String, ?> configs, String config, String content) {
         // Spring turns a YAML list or map into such keys, and ignoring them would give every topic the wrong class.
         Set<?> names = configs.keySet();
         names.stream()
                 .map(String::valueOf)
-                .filter(name -> name.startsWith(topicsConfig + ".") || name.startsWith(topicsConfig + "["))
+                .filter(name -> name.startsWith(config + ".") || name.startsWith(config + "["))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw new ConfigException("Unknown config " + name + ": set " + topicsConfig
-                            + " to one comma-separated list of topic:class");
+                    throw new ConfigException("Unknown config " + name + ": set " + config
+                            + " to one comma-separated list of " + content);
                 });
-        List<?> entries = (List<?>) ConfigDef.parseType(topicsConfig, configs.get(topicsConfig), ConfigDef.Type.LIST);
+        List<?> entries = (List<?>) ConfigDef.parseType(config, configs.get(config), ConfigDef.Type.LIST);
         return entries == null
                 ? List.of()
                 : entries.stream().map(entry -> String.valueOf(entry).trim()).toList();

@@ -35,15 +35,18 @@ record SerializedTopics(List<Entry> entries, boolean isKey) implements Serializa
 
     /** Restores a mapping, or returns null for an instance that was not configured. */
     static <V> @Nullable ByTopic<V> resolve(
-            @Nullable SerializedTopics topics, @Nullable V unmapped, BiFunction<MessageCodec<Object>, String, V> reader)
+            @Nullable SerializedTopics topics,
+            @Nullable V unmapped,
+            boolean usesTypeHeader,
+            BiFunction<MessageCodec<Object>, String, V> reader)
             throws InvalidObjectException {
         if (topics == null) {
-            return unmapped == null ? null : ByTopic.forAll(unmapped);
+            return unmapped == null ? null : ByTopic.forAll(unmapped).withTypeHeader(usesTypeHeader);
         }
         Map<String, V> mapped = new HashMap<>();
         for (Entry entry : topics.entries) {
             mapped.put(entry.topic, reader.apply(entry.codec.resolve(), entry.versions));
         }
-        return new ByTopic<>(mapped, unmapped, topics.isKey);
+        return new ByTopic<>(mapped, unmapped, topics.isKey).withTypeHeader(usesTypeHeader);
     }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class ValueEncoder<T> {
 
     private final MessageCodec<T> codec;
+    private final String typeName;
     private final String versions;
     private final int fixedVersion;
     // Null for a fixed version, which then costs no interface call.
@@ -29,6 +30,7 @@ final class ValueEncoder<T> {
             MessageCodec<T> codec, String versions, int fixedVersion, @Nullable ToIntFunction<T> versionChoice) {
         UnstoredFields.warn(codec);
         this.codec = codec;
+        this.typeName = TypeHeader.nameOf(codec);
         this.versions = versions;
         this.fixedVersion = fixedVersion;
         this.versionChoice = versionChoice;
@@ -77,6 +79,11 @@ final class ValueEncoder<T> {
         return codec;
     }
 
+    /** Returns the value of the {@link TypeHeader}. */
+    String typeName() {
+        return typeName;
+    }
+
     /** Returns the versions as they were given, so that an open range stays open for a later generation of the record. */
     String versions() {
         return versions;
@@ -90,7 +97,8 @@ final class ValueEncoder<T> {
      * Returns an encoder for the value, or null if it has another class. With Spring Boot's devtools, a class exists in
      * two loaders, and the configs may have named the other one.
      */
-    @Nullable ValueEncoder<T> forClassOf(T value) {
+    @Nullable
+    ValueEncoder<T> forClassOf(T value) {
         return recordType().isInstance(value)
                 ? this
                 : reloaded.get(value.getClass()).orElse(null);

@@ -35,6 +35,7 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     private final boolean configurable;
     // A fallback from withFallback takes the place of one from the configs.
     private final boolean hasOwnFallback;
+    private final transient Warnings warnings = new Warnings();
     private final transient FallbackLog fallbackLog = new FallbackLog(System::nanoTime);
     private transient volatile @Nullable ByTopic<MessageCodec<T>> codecs;
     private transient volatile @Nullable Fallback<?> fallback;
@@ -111,16 +112,21 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
 
     /**
      * Reads the class, topics and fallback configs that {@link WirecordSerde} lists, and configures the fallback. A
-     * deserializer from {@code of} only does the latter.
+     * deserializer from {@code of} only does the latter, and reads {@link WirecordSerde#VALUE_TYPE_HEADER_CONFIG}.
      *
      * @throws ConfigException if one is missing or invalid
      */
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
-        ByTopic<MessageCodec<T>> mapping = configurable ? new SerdeConfigs(configs, isKey).codecs() : codecs;
+        ByTopic<MessageCodec<T>> mapping = Objects.requireNonNull(
+                        configurable ? new SerdeConfigs(configs, isKey).<T>codecs() : codecs)
+                .withTypeHeader(TypeHeader.isEnabled(configs, isKey));
         Fallback<?> previous = hasOwnFallback ? fallback : null;
         if (configurable && !hasOwnFallback && !isKey) {
             previous = FallbackConfigs.create(configs);
+        }
+        if (configurable && !isKey) {
+            previous = FallbackConfigs.withTopics(previous, configs, mapping);
         }
         if (previous != null) {
             try {
@@ -130,9 +136,7 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
             }
             FallbackConfigs.configure(previous, configs, isKey);
         }
-        if (mapping != null) {
-            mapping.all().forEach(UnstoredFields::warn);
-        }
+        mapping.all().forEach(UnstoredFields::warn);
         // The codecs last, so that no other thread decodes the previous format without its fallback.
         fallback = previous;
         codecs = mapping;
@@ -174,15 +178,30 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     private @Nullable T decode(
             @Nullable String topic, @Nullable Headers headers, byte[] array, int offset, int length) {
         ByTopic<MessageCodec<T>> mapping = codecs;
-        MessageCodec<T> codec = mapping == null ? null : mapping.find(topic, headers);
-        if (codec == null) {
-            throw Failures.noClass(/* isSerializing= */ false, topic, mapping);
+        if (mapping == null) {
+            throw Failures.noClass(/* isSerializing= */ false, topic, null);
         }
         Fallback<?> previous = fallback;
-        if (previous != null && previous.accepts(codec, topic, headers, array, offset, length)) {
+        if (previous != null && previous.covers(topic, mapping)) {
+            return readWithoutClass(previous, topic, headers, Arrays.copyOfRange(array, offset, offset + length));
+        }
+        MessageCodec<T> listed = mapping.find(topic, headers);
+        // Before the type header, which the previous serializer may have copied from another record.
+        if (previous != null && listed != null && previous.accepts(listed, topic, headers, array, offset, length)) {
             fallbackLog.record(topic);
             return previous.read(
-                    codec.recordType(), topic, headers, Arrays.copyOfRange(array, offset, offset + length));
+                    listed.recordType(), topic, headers, Arrays.copyOfRange(array, offset, offset + length));
+        }
+        String name = TypeHeader.appliesTo(mapping, topic) ? TypeHeader.read(headers) : null;
+        MessageCodec<T> codec = name == null ? listed : TypeHeader.codec(mapping, topic, name, listed);
+        if (codec == null
+                || (listed == null
+                        && previous != null
+                        && previous.accepts(codec, topic, headers, array, offset, length))) {
+            SerializationException failure = Failures.noClass(/* isSerializing= */ false, topic, mapping);
+            // An error handler may move every record of the topic to a dead letter topic without logging why.
+            warnings.once(String.valueOf(topic), () -> failure.getMessage() + ". This is logged once for each topic");
+            throw failure;
         }
         try {
             return codec.decodeDetached(array, offset, length);
@@ -190,6 +209,12 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
             byte[] data = Arrays.copyOfRange(array, offset, offset + length);
             throw Failures.deserializing(topic, e, ForeignFormats.detect(codec, headers, data));
         }
+    }
+
+    @SuppressWarnings("unchecked") // Only the user can make a client's type arguments match its configs.
+    private @Nullable T readWithoutClass(
+            Fallback<?> previous, @Nullable String topic, @Nullable Headers headers, byte[] data) {
+        return (T) Fallback.deserialize(previous.deserializer(), topic, headers, data);
     }
 
     private Object writeReplace() throws NotSerializableException {
@@ -200,7 +225,8 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
                 configurable,
                 SerializedTopics.of(mapping, codec -> codec, codec -> ""),
                 fallback,
-                hasOwnFallback);
+                hasOwnFallback,
+                mapping != null && mapping.usesTypeHeader());
     }
 
     private void readObject(ObjectInputStream in) throws InvalidObjectException {
@@ -214,13 +240,14 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
             boolean configurable,
             @Nullable SerializedTopics topics,
             @Nullable Fallback<?> fallback,
-            boolean hasOwnFallback)
+            boolean hasOwnFallback,
+            boolean usesTypeHeader)
             implements Serializable {
 
         private Object readResolve() throws InvalidObjectException {
             MessageCodec<Object> unmapped = codec == null ? null : codec.resolve();
             return new WirecordDeserializer<>(
-                    SerializedTopics.resolve(topics, unmapped, (mapped, versions) -> mapped),
+                    SerializedTopics.resolve(topics, unmapped, usesTypeHeader, (mapped, versions) -> mapped),
                     configurable,
                     fallback,
                     hasOwnFallback);

@@ -64,6 +64,27 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
     /** The config for the {@link FallbackFormat} of that deserializer: {@code json} or {@code schema-registry}. */
     public static final String VALUE_FALLBACK_FORMAT_CONFIG = "wirecord.value.fallback.format";
 
+    /**
+     * The config for the topics that stay in the previous format: a list of names. The fallback deserializer reads all of their
+     * values, and those of their retry and dead letter topics, without a record class or a converter.
+     */
+    public static final String VALUE_FALLBACK_TOPICS_CONFIG = "wirecord.value.fallback.topics";
+
+    /**
+     * The config that enables the type header {@code wirecord.value.type}, which has the schema name of a value, or that of its
+     * original if the event is a copy. The default is false. Enable it in consumers no later than in producers.
+     *
+     * <p>The serializer sets the header, and replaces a copied one; a {@code byte[]} keeps its header. Unless the topic has
+     * its own entry in {@link #VALUE_TOPICS_CONFIG}, it accepts a value of any configured class whose name is unique among them.
+     *
+     * <p>The deserializer selects the configured class that the header names, and never loads a class. It rejects a header that
+     * names none of them, or contradicts the topic's own entry. It ignores the header of a value in the fallback format.
+     *
+     * <p>An instance from {@code of} also reads this config, if it is configured. Topics whose names end with
+     * {@code -changelog} have no header, because Kafka Streams passes the headers of its input record to a state store's serde.
+     */
+    public static final String VALUE_TYPE_HEADER_CONFIG = "wirecord.value.type.header";
+
     private final WirecordSerializer<T> serializer;
     private final WirecordDeserializer<T> deserializer;
 

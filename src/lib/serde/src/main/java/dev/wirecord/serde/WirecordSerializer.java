@@ -8,6 +8,7 @@ import java.io.NotSerializableException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
@@ -119,15 +120,15 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
     }
 
     /**
-     * Reads the class, topics and version configs that {@link WirecordSerde} lists. A serializer from {@code of} ignores them.
+     * Reads the class, topics and version configs that {@link WirecordSerde} lists. A serializer from {@code of} reads only
+     * {@link WirecordSerde#VALUE_TYPE_HEADER_CONFIG}.
      *
      * @throws ConfigException if one is missing or invalid
      */
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
-        if (configurable) {
-            encoders = new SerdeConfigs(configs, isKey).encoders();
-        }
+        ByTopic<ValueEncoder<T>> mapping = configurable ? new SerdeConfigs(configs, isKey).encoders() : encoders;
+        encoders = Objects.requireNonNull(mapping).withTypeHeader(TypeHeader.isEnabled(configs, isKey));
     }
 
     /**
@@ -143,7 +144,8 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
 
     /**
      * Returns the version and the body, or null for null. The headers can name the source topic of a retry or a dead
-     * letter; see {@link WirecordSerde#VALUE_TOPICS_CONFIG}. A failure is also logged, once for each topic and cause,
+     * letter; see {@link WirecordSerde#VALUE_TOPICS_CONFIG}. With {@link WirecordSerde#VALUE_TYPE_HEADER_CONFIG}, it sets
+     * the type header. A failure is also logged, once for each topic and cause,
      * because some frameworks discard the exception.
      *
      * @throws ClassCastException if the value is not of the topic's record class, as Kafka's serializers do
@@ -175,10 +177,13 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
         }
         ValueEncoder<T> listed = mapping.find(topic, headers);
         ValueEncoder<T> encoder = listed == null ? null : listed.forClassOf(data);
+        if (encoder == null) {
+            encoder = TypeHeader.encoder(mapping, topic, headers, data);
+        }
         RuntimeException failure;
         if (encoder != null) {
             try {
-                return encoder.encode(data);
+                return write(mapping, encoder, topic, headers, data);
             } catch (RuntimeException e) {
                 failure = Failures.serializing(topic, e);
             }
@@ -202,10 +207,19 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
             throw failure;
         }
         try {
-            return encoder.encode(data);
+            return write(mapping, encoder, topic, headers, data);
         } catch (RuntimeException e) {
             throw Failures.serializing(topic, e);
         }
+    }
+
+    private byte[] write(
+            ByTopic<?> mapping, ValueEncoder<T> encoder, @Nullable String topic, @Nullable Headers headers, T data) {
+        byte[] bytes = encoder.encode(data);
+        if (TypeHeader.appliesTo(mapping, topic) && headers != null) {
+            TypeHeader.write(headers, encoder.typeName());
+        }
+        return bytes;
     }
 
     private Object writeReplace() throws NotSerializableException {
@@ -216,7 +230,8 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
                 unmapped == null ? "" : unmapped.versions(),
                 configurable,
                 passesBytesThrough,
-                SerializedTopics.of(mapping, ValueEncoder::codec, ValueEncoder::versions));
+                SerializedTopics.of(mapping, ValueEncoder::codec, ValueEncoder::versions),
+                mapping != null && mapping.usesTypeHeader());
     }
 
     private void readObject(ObjectInputStream in) throws InvalidObjectException {
@@ -229,14 +244,17 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
             String versions,
             boolean configurable,
             boolean passesBytesThrough,
-            @Nullable SerializedTopics topics)
+            @Nullable SerializedTopics topics,
+            boolean usesTypeHeader)
             implements Serializable {
 
         private Object readResolve() throws InvalidObjectException {
             try {
                 ValueEncoder<Object> unmapped = codec == null ? null : ValueEncoder.of(codec.resolve(), versions);
                 return new WirecordSerializer<>(
-                        SerializedTopics.resolve(topics, unmapped, ValueEncoder::of), configurable, passesBytesThrough);
+                        SerializedTopics.resolve(topics, unmapped, usesTypeHeader, ValueEncoder::of),
+                        configurable,
+                        passesBytesThrough);
             } catch (RuntimeException e) {
                 InvalidObjectException error =
                         new InvalidObjectException("cannot restore a WirecordSerializer: " + e.getMessage());

@@ -87,9 +87,9 @@ class DryRunSerializerTest {
 
         assertEquals(
                 List.of(
-                        "INFO Dry run: values checked: 1, findings: 0",
-                        "INFO Dry run: values checked: 10, findings: 0",
-                        "INFO Dry run: values checked: 12, findings: 0"),
+                        "INFO Dry run: values checked: 1, findings: 0, classes: [Visit]",
+                        "INFO Dry run: values checked: 10, findings: 0, classes: [Visit]",
+                        "INFO Dry run: values checked: 12, findings: 0, classes: [Visit]"),
                 log.lines());
     }
 

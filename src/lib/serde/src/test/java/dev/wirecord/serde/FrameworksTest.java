@@ -96,7 +96,7 @@ class FrameworksTest {
 
         assertLinesMatch(
                 List.of(
-                        ".* topic orders: .*note.* the value is lost.*",
+                        "(?!.*(lost|Quarkus)).* topic orders: .*note.*\\. This is logged once for each topic and cause",
                         ".* topic orders: .*item.*",
                         ".* topic payments: expected .*",
                         ".* topic failed: no record class .*",

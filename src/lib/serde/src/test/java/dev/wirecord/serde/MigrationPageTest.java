@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
 import org.springframework.kafka.support.serializer.JacksonJsonSerializer;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Checks what the guide's migration states outside Spring Boot; the project src/it/projects/springboot follows its steps. */
 class MigrationPageTest {
@@ -73,8 +74,11 @@ class MigrationPageTest {
     @Test
     void aTestRunsTheDryRun() {
         Cart cart = CART;
+        JsonMapper mapper = JsonMapper.builder().build();
         // tag::manual[]
-        DryRunSerializer<Cart> dryRun = DryRunSerializer.of(Cart.class, jsonSerializer);
+        DryRunSerializer<Cart> dryRun = DryRunSerializer.of(
+                        Cart.class, (topic, value) -> mapper.writeValueAsBytes(value))
+                .withDeserializer((topic, bytes) -> mapper.readValue(bytes, Cart.class));
         dryRun.serialize("carts", cart);
 
         assertEquals(List.of(), dryRun.findings());

@@ -94,6 +94,14 @@ class SourceHeaderTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {KafkaHeaders.DLT_ORIGINAL_TOPIC, KafkaHeaders.ORIGINAL_TOPIC, "x-original-topic"})
+    void aListedTopicsRetryTopicOverridesAnUnrelatedSpringHeader(String header) {
+        assertRoundTrip("invoices_retry_1000", header + "=cancellations", INVOICED);
+        assertRoundTrip("invoices_retry_1000-dlt", header + "=cancellations", INVOICED);
+        assertRoundTrip("unlisted_retry_1000", header + "=cancellations", CANCELLED);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "dead-letter-topic-in, dead-letter-topic=invoices",
         "in_retry_2000, delayed-retry-topic=in_retry_1000 delayed-retry-topic=invoices",

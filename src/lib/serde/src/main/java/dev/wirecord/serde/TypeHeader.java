@@ -1,0 +1,123 @@
+package dev.wirecord.serde;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.logical.Events;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and reads the header that names a value's schema. It selects only among configured classes, and never loads one. */
+final class TypeHeader {
+
+    static final String KEY = "wirecord.value.type";
+
+    // Headers are untrusted input, and errors quote this one.
+    private static final int MAX_QUOTED_CHARS = 200;
+
+    private TypeHeader() {}
+
+    /** Returns whether the configs enable the header. A key never has one. */
+    static boolean isEnabled(Map<String, ?> configs, boolean isKey) {
+        String config = WirecordSerde.VALUE_TYPE_HEADER_CONFIG;
+        return !isKey && Boolean.TRUE.equals(ConfigDef.parseType(config, configs.get(config), ConfigDef.Type.BOOLEAN));
+    }
+
+    /** Returns whether a topic has the header. The serde of a Streams state store gets the headers of an unrelated input record. */
+    static boolean appliesTo(ByTopic<?> mapping, @Nullable String topic) {
+        return mapping.usesTypeHeader() && (topic == null || !topic.endsWith("-changelog"));
+    }
+
+    static String nameOf(MessageCodec<?> codec) {
+        return Events.originalName(codec.schema());
+    }
+
+    /** Sets the header, and replaces any that was copied from another record. */
+    static void write(Headers headers, String name) {
+        byte[] value = name.getBytes(UTF_8);
+        Iterator<Header> existing = headers.headers(KEY).iterator();
+        // The headers of a record that is sent a second time are read-only.
+        if (!existing.hasNext() || !Arrays.equals(value, existing.next().value()) || existing.hasNext()) {
+            headers.remove(KEY).add(KEY, value);
+        }
+    }
+
+    /** Returns the name in a record's header, or null if it has none. */
+    static @Nullable String read(@Nullable Headers headers) {
+        Header header = headers == null ? null : headers.lastHeader(KEY);
+        return header == null || header.value() == null ? null : new String(header.value(), UTF_8);
+    }
+
+    /**
+     * Returns the encoder that a value's class selects, or null if the header is not written, the topic has its own entry, or
+     * the class is not configured. It is also null if another class has the same name, which a reader could not tell apart.
+     */
+    static <T> @Nullable ValueEncoder<T> encoder(
+            ByTopic<ValueEncoder<T>> mapping, @Nullable String topic, @Nullable Headers headers, T value) {
+        if (!appliesTo(mapping, topic) || headers == null || mapping.hasEntry(topic)) {
+            return null;
+        }
+        return mapping.all()
+                .filter(each -> each.forClassOf(value) != null)
+                .min(Comparator.comparing(ValueEncoder::versions))
+                .filter(found -> named(mapping, found.typeName(), mapping.all().map(ValueEncoder::codec))
+                                .size()
+                        == 1)
+                .map(found -> found.forClassOf(value))
+                .orElse(null);
+    }
+
+    /**
+     * Returns the codec that a header names.
+     *
+     * @param listed the codec that the record would have without the header
+     * @throws SerializationException unless the name selects exactly one of the classes that the topic may have
+     */
+    static <T> MessageCodec<T> codec(
+            ByTopic<MessageCodec<T>> mapping, @Nullable String topic, String name, @Nullable MessageCodec<T> listed) {
+        if (listed != null && mapping.typeName(listed).equals(name)) {
+            return listed;
+        }
+        List<MessageCodec<T>> allowed = mapping.hasEntry(topic)
+                ? List.of(Objects.requireNonNull(listed))
+                : mapping.all().toList();
+        List<MessageCodec<T>> matches = named(mapping, name, allowed.stream());
+        if (matches.size() == 1) {
+            return matches.get(0);
+        }
+        String problem = matches.isEmpty()
+                ? ", but must name " + describe(allowed)
+                        + ". If that class is a copy of the writer's event, set copyOf in its @KafkaEvent"
+                : ", which is ambiguous: " + describe(matches) + ". Add the topic to "
+                        + WirecordSerde.VALUE_TOPICS_CONFIG;
+        String quoted =
+                name.substring(0, Math.min(name.length(), MAX_QUOTED_CHARS)).replaceAll("\\p{Cc}", "?");
+        throw Failures.deserializing(topic, "the header " + KEY + " names " + quoted + problem);
+    }
+
+    /** Returns one codec for each class that has the name. */
+    private static <T> List<MessageCodec<T>> named(ByTopic<?> mapping, String name, Stream<MessageCodec<T>> codecs) {
+        return List.copyOf(codecs.filter(codec -> mapping.typeName(codec).equals(name))
+                .collect(Collectors.toMap(MessageCodec::recordType, codec -> codec, (first, second) -> first))
+                .values());
+    }
+
+    private static String describe(List<? extends MessageCodec<?>> codecs) {
+        return codecs.stream()
+                .map(codec -> nameOf(codec) + " (" + codec.recordType().getName() + ")")
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" or "));
+    }
+}

@@ -1,0 +1,295 @@
+package dev.wirecord.serde;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.explain.SchemaPrinter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
+import org.apache.kafka.streams.test.TestRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TypeHeaderTest {
+
+    // By name, each of these decodes as an empty value of the other.
+    @KafkaEvent(byName = true)
+    record Sale(String id) {}
+
+    @KafkaEvent(byName = true)
+    record Payment(String saleId) {}
+
+    interface Elsewhere {
+        @KafkaEvent(byName = true)
+        record Sale(String channel) {}
+    }
+
+    private static final String HEADER = "wirecord.value.type";
+    private static final String ENABLED = "wirecord.value.type.header";
+    private static final Sale SALE = new Sale("17");
+    private static final Payment PAYMENT = new Payment("17");
+    private static final byte[] PAYMENT_BYTES =
+            WirecordSerializer.of(Payment.class).serialize("", PAYMENT);
+
+    private final Map<String, Object> configs = new HashMap<>(Map.of(
+            ENABLED,
+            "true",
+            "wirecord.value.topics",
+            "sales:" + Sale.class.getName() + ", payments:" + Payment.class.getName() + ", orders:"
+                    + Order.class.getName() + ":0-0"));
+
+    private WirecordSerializer<Object> serializer() {
+        WirecordSerializer<Object> serializer = new WirecordSerializer<>();
+        serializer.configure(configs, false);
+        return serializer;
+    }
+
+    private WirecordDeserializer<Object> deserializer() {
+        WirecordDeserializer<Object> deserializer = new WirecordDeserializer<>();
+        deserializer.configure(configs, false);
+        return deserializer;
+    }
+
+    private static RecordHeaders typed(String... names) {
+        RecordHeaders headers = new RecordHeaders();
+        Stream.of(names).forEach(name -> headers.add(HEADER, name.getBytes(UTF_8)));
+        return headers;
+    }
+
+    private static void assertRejected(Executable call, String... parts) {
+        String message = assertThrows(SerializationException.class, call).getMessage();
+        Stream.of(parts).forEach(part -> assertTrue(message.contains(part), message));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"payments", "sales-dlt", "sales-retry-0", "later"})
+    void theClassOfTheValueCountsInATopicWithoutItsOwnEntry(String topic) {
+        configs.put("wirecord.value.class", Sale.class);
+        Headers headers = typed("Sale", "Payment");
+
+        byte[] bytes = serializer().serialize(topic, headers, PAYMENT);
+
+        assertEquals(typed("Payment"), headers);
+        assertEquals(PAYMENT, deserializer().deserialize(topic, headers, bytes));
+    }
+
+    @Test
+    void anEntryKeepsItsClass() {
+        Headers headers = typed();
+
+        assertThrows(ClassCastException.class, () -> serializer().serialize("sales", headers, PAYMENT));
+        assertEquals(typed(), headers);
+        assertRejected(
+                () -> deserializer().deserialize("sales", typed("Payment"), PAYMENT_BYTES),
+                "names Payment",
+                "must name Sale (");
+    }
+
+    @Test
+    void aHeaderLoadsNoClass() {
+        configs.put("wirecord.value.topics", "sales:" + Sale.class.getName());
+
+        for (String name : List.of("Payment", Payment.class.getName(), "")) {
+            assertRejected(
+                    () -> deserializer().deserialize("sales-dlt", typed(name), PAYMENT_BYTES),
+                    "names " + name + ",",
+                    "must name Sale (");
+        }
+        assertRejected(
+                () -> deserializer().deserialize("sales", typed("a\n" + "b".repeat(999)), PAYMENT_BYTES),
+                "names a?" + "b".repeat(198) + ",");
+    }
+
+    @Test
+    void anotherClassIsRejectedIfNoHeaderCanBeWritten() {
+        assertThrows(ClassCastException.class, () -> serializer().serialize("sales-dlt", PAYMENT));
+    }
+
+    @Test
+    void twoClassesWithOneNameAreNotConfused() {
+        configs.put(
+                "wirecord.value.topics", "sales:" + Sale.class.getName() + ", other:" + Elsewhere.Sale.class.getName());
+        Headers headers = typed();
+        byte[] bytes = serializer().serialize("sales-dlt", headers, SALE);
+
+        assertEquals(SALE, deserializer().deserialize("sales-dlt", headers, bytes));
+        assertThrows(
+                ClassCastException.class,
+                () -> serializer().serialize("sales-dlt", typed(), new Elsewhere.Sale("web")));
+        assertRejected(
+                () -> deserializer().deserialize("later", headers, bytes), "ambiguous", Elsewhere.Sale.class.getName());
+    }
+
+    @Test
+    void aCeilingIsLiftedOnlyForARetryOrADeadLetter() {
+        configs.put("wirecord.value.class", Sale.class);
+        Order noted = new Order("a", 1, Optional.of("n"));
+        Headers retry = typed().add("kafka_original-topic", "orders".getBytes(UTF_8));
+        Headers deadLetter = typed();
+
+        assertEquals(
+                noted, deserializer().deserialize("later", retry, serializer().serialize("later", retry, noted)));
+        assertEquals(
+                noted,
+                deserializer()
+                        .deserialize("sales-dlt", deadLetter, serializer().serialize("sales-dlt", deadLetter, noted)));
+        assertRejected(() -> serializer().serialize("later", typed(), noted), "note");
+    }
+
+    @Test
+    void aCopyHasTheNameOfItsOriginal(@TempDir Path directory) throws Exception {
+        Files.writeString(
+                directory.resolve("Payment.json"), SchemaPrinter.print(TypeHeaderTest_PaymentCodec.INSTANCE.schema()));
+        Class<?> copy = Generation.compile(directory.resolve("copy"), "Charge", """
+                @KafkaEvent(byName = true, copyOf = "Payment.json")
+                public record Charge(String saleId) {}
+                """, "-Awirecord.schemas=" + directory);
+        configs.remove("wirecord.value.topics");
+        configs.put("wirecord.value.class", copy);
+        Headers headers = typed();
+
+        Object charge = deserializer().deserialize("payments", typed("Payment"), PAYMENT_BYTES);
+        serializer().serialize("payments-dlt", headers, charge);
+
+        assertEquals("17", Generation.get(charge, "saleId"));
+        assertEquals(typed("Payment"), headers);
+    }
+
+    @Test
+    void bytesKeepTheirHeader() {
+        Headers headers = typed("Unknown");
+
+        assertSame(PAYMENT_BYTES, serializer().serialize("sales-dlt", headers, PAYMENT_BYTES));
+        assertEquals(typed("Unknown"), headers);
+    }
+
+    @Test
+    void aRecordCanBeSentAgain() {
+        RecordHeaders headers = typed("Sale");
+        headers.setReadOnly();
+
+        assertEquals(
+                SALE, deserializer().deserialize("sales", headers, serializer().serialize("sales", headers, SALE)));
+    }
+
+    @Test
+    void aRecordWithoutTheHeaderHasTheClassOfItsTopic() {
+        assertEquals(PAYMENT, deserializer().deserialize("payments-dlt", typed(), PAYMENT_BYTES));
+        assertEquals(PAYMENT, deserializer().deserialize("payments", typed().add(HEADER, null), PAYMENT_BYTES));
+        assertRejected(() -> deserializer().deserialize("later", typed(), PAYMENT_BYTES), "no record class");
+    }
+
+    @Test
+    void theFallbackFormatIgnoresTheHeader() {
+        WirecordDeserializer<Object> both =
+                new WirecordDeserializer<>().withFallback(FallbackFormat.JSON, (topic, data) -> SALE);
+        both.configure(configs, false);
+        byte[] json = "{}".getBytes(UTF_8);
+
+        assertEquals(SALE, both.deserialize("sales", typed("Payment"), json));
+        assertRejected(() -> both.deserialize("later", typed("Sale"), json), "no record class");
+    }
+
+    @Test
+    void itIsOffByDefaultAndForKeys() {
+        WirecordSerializer<Payment> keys = WirecordSerializer.of(Payment.class);
+        keys.configure(configs, true);
+        configs.remove(ENABLED);
+        Headers headers = typed("Sale");
+
+        keys.serialize("payments", headers, PAYMENT);
+        byte[] bytes = serializer().serialize("payments", headers, PAYMENT);
+
+        assertEquals(typed("Sale"), headers);
+        assertEquals(PAYMENT, deserializer().deserialize("payments", headers, bytes));
+    }
+
+    @Test
+    void theConfigMustBeABoolean() {
+        configs.put(ENABLED, "yes");
+
+        assertThrows(ConfigException.class, this::serializer);
+        assertThrows(ConfigException.class, this::deserializer);
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // The copy has the type of the original.
+    void aSerdeFromCodeAndItsSerializedCopyUseTheHeader() throws Exception {
+        WirecordSerde<Sale> original = WirecordSerde.of(Sale.class);
+        original.configure(Map.of(ENABLED, true), false);
+        ByteArrayOutputStream stream = new ByteArrayOutputStream();
+        try (ObjectOutputStream out = new ObjectOutputStream(stream)) {
+            out.writeObject(original);
+        }
+        var copy = (WirecordSerde<Sale>)
+                new ObjectInputStream(new ByteArrayInputStream(stream.toByteArray())).readObject();
+
+        for (WirecordSerde<Sale> serde : List.of(original, copy)) {
+            Headers headers = typed("Payment");
+            serde.serializer().serialize("sales", headers, SALE);
+            assertEquals(typed("Sale"), headers);
+            assertRejected(
+                    () -> serde.deserializer().deserialize("sales", typed("Payment"), PAYMENT_BYTES), "names Payment");
+        }
+    }
+
+    /** Streams copies the headers of the input to the output, and passes them to the serde of a state store. */
+    @Test
+    void kafkaStreamsAggregatesIntoAnotherClass(@TempDir Path directory) {
+        WirecordSerde<Payment> stored = WirecordSerde.of(Payment.class);
+        stored.configure(Map.of(ENABLED, true), false);
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, Sale>stream("sales")
+                .groupByKey()
+                .aggregate(
+                        () -> new Payment(""),
+                        (key, sale, sum) -> new Payment(sum.saleId() + sale.id()),
+                        Materialized.with(Serdes.String(), stored))
+                .toStream()
+                .mapValues(payment -> payment)
+                .to("payments");
+        Properties streams = new Properties();
+        streams.putAll(configs);
+        streams.put("default.key.serde", Serdes.StringSerde.class);
+        streams.put("default.value.serde", WirecordSerde.class);
+        streams.put("state.dir", directory.toString());
+        streams.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+
+        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build(), streams)) {
+            var sales = driver.createInputTopic("sales", Serdes.String().serializer(), serializer());
+            sales.pipeInput(new TestRecord<>("ann", SALE, typed()));
+            sales.pipeInput(new TestRecord<>("ann", SALE, typed()));
+            var payments = driver.createOutputTopic("payments", Serdes.String().deserializer(), deserializer())
+                    .readRecordsToList();
+
+            assertEquals(new Payment("1717"), payments.get(1).value());
+            assertEquals(typed("Payment"), payments.get(1).headers());
+        }
+    }
+}
