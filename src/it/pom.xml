@@ -100,6 +100,7 @@
           <pomExcludes>
             <pomExclude>cloudstream/pom.xml</pomExclude>
             <pomExclude>fork/pom.xml</pomExclude>
+            <pomExclude>frontend/pom.xml</pomExclude>
             <pomExclude>gateway/pom.xml</pomExclude>
             <pomExclude>guide/pom.xml</pomExclude>
             <pomExclude>micronaut/pom.xml</pomExclude>

@@ -71,6 +71,7 @@
           <pomIncludes>
             <pomInclude>cloudstream/pom.xml</pomInclude>
             <pomInclude>fork/pom.xml</pomInclude>
+            <pomInclude>frontend/pom.xml</pomInclude>
             <pomInclude>gateway/pom.xml</pomInclude>
             <pomInclude>guide/pom.xml</pomInclude>
             <pomInclude>micronaut/pom.xml</pomInclude>

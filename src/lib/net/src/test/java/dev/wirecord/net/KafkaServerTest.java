@@ -99,7 +99,8 @@ class KafkaServerTest {
     void theExampleOfTheManualWorks() throws IOException {
         // tag::manual[]
         try (KafkaServer server = KafkaServer.start()) {
-            server.on(HeartbeatRequest.class).answer(request -> new HeartbeatResponseBuilder().build());
+            server.on(HeartbeatRequest.class)
+                    .answer(request -> HeartbeatResponse.builder().build());
             server.on(HeartbeatRequest.class).onCall(3).fail(KafkaError.REBALANCE_IN_PROGRESS);
             runMyClient(server.address());
             server.verify();

@@ -31,6 +31,7 @@ import org.apache.kafka.common.TopicPartition;
  *   <li>{@code rounds} (11) and {@code warmups} (1);
  *   <li>{@code partitions} of each topic (1), and the {@code prefix} of its name on the broker (none);
  *   <li>{@code work}: comma-separated constants of {@link Work} (all);
+ *   <li>{@code count}: the records or requests in one round (by default, each work has its own number);
  *   <li>{@code baseline}: the name of the side that ratios refer to ({@code direct});
  *   <li>{@code othersOnly}: leaves out the byte copy and {@code KafkaProxy} (false).
  * </ul>

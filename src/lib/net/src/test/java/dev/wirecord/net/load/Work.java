@@ -92,7 +92,7 @@ enum Work {
 
     Work(String title, int count) {
         this.title = title;
-        this.count = count;
+        this.count = Integer.getInteger("count", count);
     }
 
     String title() {
