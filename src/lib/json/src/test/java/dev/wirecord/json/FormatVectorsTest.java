@@ -199,7 +199,7 @@ class FormatVectorsTest {
     record Gauge(@KafkaField(tag = 0, defaultValue = "NaN") double limit) {}
 
     @KafkaEvent(byName = true)
-    record Call(List<Object> arguments) {}
+    record Invocation(List<Object> arguments) {}
 
     private static final List<MessageCodec<?>> CODECS = List.of(
             FormatVectorsTest_StoredScalarsCodec.INSTANCE,
@@ -212,7 +212,7 @@ class FormatVectorsTest {
             FormatVectorsTest_ParcelCodec.INSTANCE,
             FormatVectorsTest_ReadingCodec.INSTANCE,
             FormatVectorsTest_GaugeCodec.INSTANCE,
-            FormatVectorsTest_CallCodec.INSTANCE);
+            FormatVectorsTest_InvocationCodec.INSTANCE);
 
     @Test
     void theSchemasAreThoseOfTheCodecs() throws IOException {

@@ -10,7 +10,6 @@ import dev.wirecord.schema.ScalarType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.SortedMap;
@@ -107,44 +106,64 @@ final class TagSection {
 
     /** Writes the section. A member is written if its end in {@code values} is positive. */
     void encode(Encoding json, byte[] values, int[] starts, int[] ends, SortedMap<Integer, byte[]> unknown) {
-        SortedMap<Integer, byte[]> fields = new TreeMap<>(unknown);
+        int count = unknown.size();
         for (Member member : tagged) {
-            int end = ends[member.index];
-            if (end != 0 && fields.containsKey(member.field.tag())) {
+            if (ends[member.index] != 0 && unknown.containsKey(member.field.tag())) {
                 throw Mismatch.invalid("the field is also in " + UNKNOWN).in(member.name);
             }
-            if (end > 0) {
-                fields.put(member.field.tag(), Arrays.copyOfRange(values, starts[member.index], end));
-            } else if (member.isAlwaysWritten) {
-                fields.putIfAbsent(member.field.tag(), member.defaultValue.bytes());
-            }
+            count += isWritten(member, ends, unknown) ? 1 : 0;
         }
         if (json.isStored && type.kind() == Kind.UNION) {
-            requireOneCase(fields.size(), !known.keySet().containsAll(fields.keySet()));
+            requireOneCase(count, !known.keySet().containsAll(unknown.keySet()));
         }
-        put(fields, json.out);
+        if (!exists) {
+            return;
+        }
+        BodyBuffer out = json.out;
+        out.putVarint(count);
+        SortedMap<Integer, byte[]> rest = unknown;
+        for (Member member : tagged) {
+            if (!isWritten(member, ends, unknown)) {
+                continue;
+            }
+            int tag = member.field.tag();
+            if (!rest.isEmpty()) {
+                rest.headMap(tag).forEach((before, data) -> put(out, before, data));
+                rest = rest.tailMap(tag);
+            }
+            if (ends[member.index] > 0) {
+                put(out, tag, values, starts[member.index], ends[member.index]);
+            } else {
+                put(out, tag, member.defaultValue.bytes());
+            }
+        }
+        rest.forEach((tag, data) -> put(out, tag, data));
+    }
+
+    private static boolean isWritten(Member member, int[] ends, SortedMap<Integer, byte[]> unknown) {
+        return ends[member.index] > 0 || (member.isAlwaysWritten && !unknown.containsKey(member.field.tag()));
     }
 
     /** Returns the section of a struct whose fields all have their defaults. */
     byte[] defaultBytes() {
-        SortedMap<Integer, byte[]> fields = new TreeMap<>();
-        Stream.of(tagged)
-                .filter(member -> member.isAlwaysWritten)
-                .forEach(member -> fields.put(member.field.tag(), member.defaultValue.bytes()));
         BodyBuffer out = new BodyBuffer(1);
-        put(fields, out);
+        if (exists) {
+            List<Member> written =
+                    Stream.of(tagged).filter(member -> member.isAlwaysWritten).toList();
+            out.putVarint(written.size());
+            written.forEach(member -> put(out, member.field.tag(), member.defaultValue.bytes()));
+        }
         return out.toByteArray();
     }
 
-    private void put(SortedMap<Integer, byte[]> fields, BodyBuffer out) {
-        if (exists) {
-            out.putVarint(fields.size());
-            fields.forEach((tag, data) -> {
-                out.putVarint(tag);
-                out.putVarint(data.length);
-                out.put(data);
-            });
-        }
+    private static void put(BodyBuffer out, int tag, byte[] data) {
+        put(out, tag, data, 0, data.length);
+    }
+
+    private static void put(BodyBuffer out, int tag, byte[] source, int from, int to) {
+        out.putVarint(tag);
+        out.putVarint(to - from);
+        out.put(source, from, to);
     }
 
     private void requireOneCase(int count, boolean hasUnknown) {
