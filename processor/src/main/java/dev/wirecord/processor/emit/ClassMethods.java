@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Emits the methods that give a class the shape of a record: a factory with all components, and an accessor for each. */
@@ -62,7 +63,7 @@ final class ClassMethods {
     }
 
     /**
-     * Returns the factory, and the method that it falls back to. It sets every field, also to null, so that an initializer
+     * Returns the factory, its parts, and the method that it falls back to. It sets every field, also to null, so that an initializer
      * never changes a decoded value. The exceptions are final fields, and a missing primitive of an event by name.
      *
      * @param isSet emits the condition that a value is not its field's default
@@ -71,7 +72,7 @@ final class ClassMethods {
         FieldWrites writes = new FieldWrites(this, access, isSet);
         MethodSpec.Builder factory = creating(factoryName(struct)).addCode(orderChecks());
         if (!writes.callsSetters()) {
-            return List.of(returning(factory.addCode(writes.plain()).addCode(writes.finish())));
+            return withParts(writes, returning(factory.addCode(writes.plain()).addCode(writes.finish())));
         }
         MethodSpec fallback =
                 returning(creating("restore" + struct.schema().name()).addCode(writes.restoring(variable("restorer"))));
@@ -86,7 +87,11 @@ final class ClassMethods {
                 .beginControlFlow("if (!$N)", isIntact)
                 .addStatement("$N = $N($L)", instance, fallback, join(struct.components(), this::parameter, ",$W"))
                 .endControlFlow();
-        return List.of(returning(factory.addCode(writes.finish())), fallback);
+        return withParts(writes, returning(factory.addCode(writes.finish())), fallback);
+    }
+
+    private static List<MethodSpec> withParts(FieldWrites writes, MethodSpec... methods) {
+        return Stream.concat(Stream.of(methods), writes.parts().stream()).toList();
     }
 
     /** Begins a method that takes all components and creates the instance. */

@@ -2,6 +2,7 @@ package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.ClassAccess;
@@ -28,6 +29,7 @@ final class FieldWrites {
 
     private final ClassMethods methods;
     private final ClassAccess access;
+    private final FactoryParts parts;
     private final BiFunction<FieldModel, CodeBlock, CodeBlock> isSet;
 
     /** The fields that the constructor has set and that can be set again, followed by those that it has not set. */
@@ -37,6 +39,7 @@ final class FieldWrites {
     FieldWrites(ClassMethods methods, ClassAccess access, BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
         this.methods = methods;
         this.access = access;
+        this.parts = new FactoryParts(methods);
         this.isSet = isSet;
         this.order = Stream.concat(
                         access.parameters().stream()
@@ -58,7 +61,13 @@ final class FieldWrites {
     CodeBlock plain() {
         CodeBlock.Builder code = CodeBlock.builder();
         order.forEach(component -> write(code, component, methods.argument(component)));
+        parts.flushWrites(code);
         return code.build();
+    }
+
+    /** Returns the methods that the statements of {@link #plain} or {@link #checked} call. */
+    List<MethodSpec> parts() {
+        return parts.methods();
     }
 
     /** Returns the statements that set the fields, and assign a variable whether no setter has changed an earlier one. */
@@ -76,6 +85,7 @@ final class FieldWrites {
                 argument = methods.parameter(component);
             } else if (!argument.equals(methods.parameter(component))) {
                 String copy = methods.locals().argumentOf(component);
+                parts.flushWrites(code);
                 code.addStatement("$T $N = $L", methods.type(component), copy, argument);
                 argument = CodeBlock.of("$N", copy);
             }
@@ -84,16 +94,23 @@ final class FieldWrites {
             if (isCheckedOnce(component)) {
                 List<CodeBlock> isDifferent = new ArrayList<>(presence(component));
                 isDifferent.add(CodeBlock.of("$L != $L", methods.value(component), argument));
-                conditions.add(
-                        isComparedByValue(component)
-                                ? CodeBlock.of("!($L)", and(isDifferent))
-                                : CodeBlock.of("(!($L) || $L)", and(isDifferent), hasValue));
+                CodeBlock condition = isComparedByValue(component)
+                        ? CodeBlock.of("!($L)", and(isDifferent))
+                        : CodeBlock.of("(!($L) || $L)", and(isDifferent), hasValue);
+                if (isInPart(component, argument)) {
+                    parts.addCondition(component, condition);
+                } else {
+                    conditions.add(condition);
+                }
                 continue;
             }
+            parts.flushWrites(code);
             String flag = methods.locals().flagOf(component);
             code.addStatement("boolean $N = $L", flag, and(presence(component), hasValue));
             conditions.add(CodeBlock.of("(!$N || $L)", flag, hasValue));
         }
+        parts.flushWrites(code);
+        conditions.addAll(parts.flushConditions());
         return code.addStatement("$N = $L", isIntact, and(conditions)).build();
     }
 
@@ -170,9 +187,21 @@ final class FieldWrites {
     }
 
     private void write(CodeBlock.Builder code, String component, CodeBlock argument) {
-        if (!isParameter(component) && isAssigned(component)) {
-            addIf(code, guard(component), expression(component, argument));
+        if (isParameter(component) || !isAssigned(component)) {
+            return;
         }
+        CodeBlock.Builder statement = CodeBlock.builder();
+        addIf(statement, guard(component), expression(component, argument));
+        if (isInPart(component, argument)) {
+            parts.addWrite(component, statement.build());
+        } else {
+            parts.flushWrites(code);
+            code.add(statement.build());
+        }
+    }
+
+    private boolean isInPart(String component, CodeBlock argument) {
+        return isCheckedOnce(component) && argument.equals(methods.parameter(component));
     }
 
     /** Returns whether a field gets its value from a setter or an assignment. */
