@@ -45,21 +45,8 @@ public final class IsoTimes {
             case OFFSET_DATE_TIME -> offsetDateTime(first, nanos, (Integer) parts.get(2));
             case ZONED_DATE_TIME ->
                 parts.get(2) instanceof String zone ? zonedDateTime(first, nanos, zone) : Optional.empty();
-            case PLAIN,
-                    ENUM,
-                    ERROR_CODE,
-                    FLOAT32,
-                    URI,
-                    TEXT,
-                    JSON,
-                    JSON_NON_NULL,
-                    JSON_OBJECT,
-                    JSON_ARRAY,
-                    DECIMAL,
-                    OPTIONAL,
-                    MAP,
-                    UNION,
-                    UNION_CASE -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
+            // Listing the other kinds would add them to the browser script.
+            default -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };
     }
 

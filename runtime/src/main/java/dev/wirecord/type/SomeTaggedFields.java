@@ -2,7 +2,6 @@ package dev.wirecord.type;
 
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.io.Output;
-import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 
@@ -29,6 +28,10 @@ final class SomeTaggedFields extends TaggedFields {
 
     /** Fields in ascending order of their tags. Declared as what everybody knows, so that few programs load this class. */
     static TaggedFields copyOf(Collection<TaggedField> fields, int readVersion) {
+        return new SomeTaggedFields(new TaggedFieldArray(fields), readVersion);
+    }
+
+    static TaggedFields of(EncodedFields fields, int readVersion) {
         return new SomeTaggedFields(new TaggedFieldArray(fields), readVersion);
     }
 
@@ -59,7 +62,7 @@ final class SomeTaggedFields extends TaggedFields {
 
     @Override
     public int put(Output out, int at) {
-        return put(out, out.putUnsignedVarint(at, size()), 0);
+        return fields.put(out, out.putUnsignedVarint(at, size()), 0, size());
     }
 
     @Override
@@ -74,20 +77,33 @@ final class SomeTaggedFields extends TaggedFields {
 
     @Override
     public int put(Output out, int start, int known, int first, int last) {
-        int at = start;
-        for (TaggedField field : this) {
-            if (Integer.compareUnsigned(field.tag(), known) < 0 || Integer.compareUnsigned(field.tag(), last) > 0) {
-                continue;
-            }
-            if (Integer.compareUnsigned(field.tag(), first) < 0) {
-                throw InvalidValueException.of(
-                        "the unknown tagged fields hold tag " + field.tag() + ", which the struct has a field for");
-            }
-            at = out.putUnsignedVarint(at, field.tag());
-            ByteBuffer data = field.data();
-            at = out.putUnsignedVarint(at, data.remaining());
-            at = out.putPayload(at, data);
+        int from = firstIndexOf(known);
+        int to = from;
+        while (to < fields.count() && Integer.compareUnsigned(fields.tag(to), last) <= 0) {
+            to++;
         }
-        return at;
+        if (from == to) {
+            return start;
+        }
+        if (Integer.compareUnsigned(fields.tag(from), first) < 0) {
+            throw InvalidValueException.of(
+                    "the unknown tagged fields hold tag " + fields.tag(from) + ", which the struct has a field for");
+        }
+        return fields.put(out, start, from, to);
+    }
+
+    /** Returns the index of the first field whose tag is at least the given one, or the number of fields. */
+    private int firstIndexOf(int tag) {
+        int low = 0;
+        int high = fields.count();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (Integer.compareUnsigned(fields.tag(middle), tag) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 }

@@ -5,17 +5,20 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the unknown fields of a tag section while it is read. Generated codecs use it; programs have no need to. */
 public final class TaggedFieldsCollector {
 
     /** Nothing collected, which is where every tag section begins and almost every one ends. */
-    public static final TaggedFieldsCollector NONE = new TaggedFieldsCollector(List.of(), 0);
+    public static final TaggedFieldsCollector NONE = new TaggedFieldsCollector(List.of(), null, 0);
 
     private final List<TaggedField> fields;
+    private final @Nullable FieldRuns runs;
     private final int version;
 
-    private TaggedFieldsCollector(List<TaggedField> fields, int version) {
+    private TaggedFieldsCollector(List<TaggedField> fields, @Nullable FieldRuns runs, int version) {
+        this.runs = runs;
         this.fields = fields;
         this.version = version;
     }
@@ -28,8 +31,20 @@ public final class TaggedFieldsCollector {
      * @return what holds the field: this collector, or a new one where this is {@link #NONE}
      */
     public TaggedFieldsCollector add(Input in, int tag, int endIndex) {
+        // A detached input is strict, so its tags ascend. The fields of any other input are views of it.
+        byte[] array = in.detachedArray();
+        if (array == null) {
+            return addSeparately(in, tag, endIndex);
+        }
+        FieldRuns known = runs != null ? runs : new FieldRuns(array);
+        known.add(in, tag, endIndex);
+        return runs != null ? this : new TaggedFieldsCollector(List.of(), known, in.messageVersion());
+    }
+
+    /** Keeps a field as an object of its own. Headers call only this, which keeps the runs out of the browser script. */
+    TaggedFieldsCollector addSeparately(Input in, int tag, int endIndex) {
         TaggedFieldsCollector collector =
-                this == NONE ? new TaggedFieldsCollector(new ArrayList<>(1), in.messageVersion()) : this;
+                this == NONE ? new TaggedFieldsCollector(new ArrayList<>(1), null, in.messageVersion()) : this;
         collector.fields.add(new TaggedField(tag, in.readUntilIndex(endIndex)));
         return collector;
     }
@@ -39,7 +54,11 @@ public final class TaggedFieldsCollector {
      * and the last field of a tag wins.
      */
     public TaggedFields toTaggedFields() {
-        return this == NONE ? TaggedFields.EMPTY : SomeTaggedFields.copyOf(ordered(), version);
+        return this == NONE ? TaggedFields.EMPTY : collected();
+    }
+
+    private TaggedFields collected() {
+        return runs != null ? SomeTaggedFields.of(runs.copy(), version) : SomeTaggedFields.copyOf(ordered(), version);
     }
 
     private Collection<TaggedField> ordered() {

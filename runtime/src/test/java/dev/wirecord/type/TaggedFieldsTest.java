@@ -17,6 +17,7 @@ import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -174,5 +175,35 @@ class TaggedFieldsTest {
 
         assertFalse(changed.existIn(2));
         assertTrue(changed.existIn(3));
+    }
+
+    @Test
+    void theFieldsOfADetachedInputAreCopies() {
+        byte[] section = hex("06 0101aa 0200 0301bb 0401ff 0501cc 808001 02ddee");
+        Input in = Input.detached(section, 0, section.length, ReadLimits.DEFAULT);
+        TaggedFieldsCollector collector = TaggedFieldsCollector.NONE;
+        for (int left = in.readTaggedFieldCount(), tag = -1; left > 0; left--) {
+            tag = in.readTag(tag);
+            int end = in.readTaggedFieldEndIndex();
+            if (tag == 4) {
+                in.skipToIndex(end);
+            } else {
+                collector = collector.add(in, tag, end);
+            }
+        }
+        TaggedFields fields = collector.toTaggedFields();
+        Arrays.fill(section, (byte) 0);
+        ByteWriter out = new ByteWriter();
+        out.end(fields.put(out, out.begin(0)));
+
+        assertHex("05 0101aa 0200 0301bb 0501cc 808001 02ddee", out.toByteArray());
+        assertEquals(
+                TaggedFields.of(
+                        TaggedField.of(1, (byte) 0xaa),
+                        TaggedField.of(2),
+                        TaggedField.of(3, (byte) 0xbb),
+                        TaggedField.of(5, (byte) 0xcc),
+                        TaggedField.of(16384, (byte) 0xdd, (byte) 0xee)),
+                fields);
     }
 }

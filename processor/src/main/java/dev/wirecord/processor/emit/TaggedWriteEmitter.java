@@ -61,6 +61,9 @@ final class TaggedWriteEmitter {
         }
         body.add(count(counted));
         Deque<Gap> gaps = struct.keepsTaggedFields() ? gaps() : new ArrayDeque<>();
+        if (gaps.size() > 1) {
+            body.statement("$L = !$L.isEmpty()", body.variable(TypeName.BOOLEAN, unknownFlag()), unknown());
+        }
         body.forEach(known, field -> {
             putGaps(gaps, field.schema().tag(), body);
             emitField(field, body);
@@ -98,12 +101,20 @@ final class TaggedWriteEmitter {
     /** Writes the unknown fields of the gaps below a tag, because tags must ascend. */
     private void putGaps(Deque<Gap> gaps, int tag, MethodBody body) {
         while (gaps.size() > 1 && gaps.element().last() < tag) {
+            // An event by name has a gap before each field, and the JIT does not inline that many calls.
+            body.begin("if ($N)", unknownFlag());
             body.statement("at = $L", put(gaps.remove()));
+            body.end();
         }
     }
 
     private CodeBlock put(Gap gap) {
         return CodeBlock.of("$L.put(out, at, $L, $L, $L)", unknown(), gap.known(), gap.first(), gap.last());
+    }
+
+    /** Returns the variable that says whether there are unknown fields. The flags of known fields start with "has". */
+    private String unknownFlag() {
+        return variable.equals("anyUnknown") ? "anyUnknownTags" : "anyUnknown";
     }
 
     private CodeBlock unknown() {

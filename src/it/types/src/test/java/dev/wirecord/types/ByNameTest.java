@@ -1,5 +1,6 @@
 package dev.wirecord.types;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -57,6 +58,24 @@ class ByNameTest {
         assertEquals(3, copy.count());
         assertEquals(order, convert(NamedCopy.class, copy, NamedOrder.class));
     }
+
+    @Test
+    void detachedUnknownFieldsAreMergedAndMustNotHaveAKnownTag() {
+        byte[] stored = REGISTRY.codec(NamedOrder.class).encodeWithVersion(new NamedOrder("a", 3, "gift"), 1);
+        NamedCopy copy = REGISTRY.codec(NamedCopy.class).decodeDetached(stored, 0, stored.length);
+        TaggedFields all = REGISTRY.codec(NamedUnknown.class)
+                .decodeDetached(stored, 0, stored.length)
+                .unknown();
+
+        assertArrayEquals(stored, REGISTRY.codec(NamedCopy.class).encodeWithVersion(copy, 1));
+        assertEquals(
+                new NamedOrder("a", 0, "gift"),
+                convert(NamedCopy.class, new NamedCopy(null, copy.unknown()), NamedOrder.class));
+        assertThrows(InvalidValueException.class, () -> encode(NamedCopy.class, new NamedCopy(null, all)));
+    }
+
+    @KafkaEvent(byName = true)
+    record NamedUnknown(TaggedFields unknown) {}
 
     enum OldStage {
         NEW,

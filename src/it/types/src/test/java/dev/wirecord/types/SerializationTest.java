@@ -199,6 +199,8 @@ class SerializationTest {
                 "ExactInstant",
                 "LongText",
                 "Uuids",
+                "EncodedFields",
+                "FieldRuns",
                 "TaggedFieldsCollector",
                 "SerializedList",
                 "SerializedTaggedFields",

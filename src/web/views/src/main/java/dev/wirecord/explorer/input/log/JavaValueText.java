@@ -77,21 +77,8 @@ public final class JavaValueText {
             case LOCAL_DATE_TIME -> struct(Map.of("Seconds", localSecond(), "Nanos", nanos));
             case OFFSET_DATE_TIME -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos, "OffsetSeconds", offset));
             case ZONED_DATE_TIME -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos, "Zone", zone()));
-            case PLAIN,
-                    ENUM,
-                    ERROR_CODE,
-                    FLOAT32,
-                    URI,
-                    TEXT,
-                    JSON,
-                    JSON_NON_NULL,
-                    JSON_OBJECT,
-                    JSON_ARRAY,
-                    DECIMAL,
-                    OPTIONAL,
-                    MAP,
-                    UNION,
-                    UNION_CASE -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
+            // Listing the other kinds would add them to the browser script.
+            default -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };
     }
 
