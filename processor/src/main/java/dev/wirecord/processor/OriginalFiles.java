@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ModuleElement;
-import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
 import javax.tools.StandardLocation;
 
 /** Finds the schema that {@code copyOf} names: on the class path, in a required module, or in the schema directory. */
@@ -49,14 +49,27 @@ final class OriginalFiles {
 
     /** Searches the module path, where build tools put the dependencies of a module. */
     private Optional<byte[]> inRequiredModule(Located<String> copyOf) {
-        ModuleElement module =
-                environment.getElementUtils().getModuleOf(copyOf.anchor().element());
-        return module == null || module.isUnnamed()
-                ? Optional.empty()
-                : ElementFilter.requiresIn(module.getDirectives()).stream()
-                        .map(requires -> requires.getDependency().getQualifiedName() + "/")
-                        .flatMap(name -> resource(StandardLocation.MODULE_PATH, name, copyOf.value()).stream())
-                        .findFirst();
+        Elements elements = environment.getElementUtils();
+        ModuleElement own = elements.getModuleOf(copyOf.anchor().element());
+        if (own == null || own.isUnnamed()) {
+            return Optional.empty();
+        }
+        // Reading the module's directives would make javac check `provides` before the provider is generated.
+        return elements.getAllModuleElements().stream()
+                .map(module -> module.getQualifiedName().toString())
+                .sorted()
+                .flatMap(module -> inModule(module, copyOf.value()).stream())
+                .findFirst();
+    }
+
+    private Optional<byte[]> inModule(String module, String name) {
+        try {
+            return resource(StandardLocation.MODULE_PATH, module + "/", name);
+        } catch (NullPointerException e) {
+            // javac throws this for a module that is not on the module path, such as java.base, and no API tells
+            // where a module was found.
+            return Optional.empty();
+        }
     }
 
     private Optional<byte[]> resource(StandardLocation location, String module, String name) {

@@ -11,14 +11,20 @@ import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.logical.Events;
 import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.logical.RemovedFields;
+import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.Workspace;
 import dev.wirecord.schema.MessageSchema;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,6 +137,44 @@ class CopiesTest extends CopyFixture {
         produce("record Event(long id) {}");
 
         assertCompiles(consumer().with(new Workspace(resources)), view("record View(String id) {}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"String, Event.json, ''", "long, Event.json, [CopyType]", "String, Other.json, [CopyFileMissing]"})
+    void aNamedModuleFindsTheSchemaInARequiredModule(String type, String schema, String error) throws IOException {
+        produce("record Event(String id) {}");
+        Path jar = folder.resolve("producer.jar");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            zip.putNextEntry(new ZipEntry("orders/Event.json"));
+            Files.copy(schemas().resolve("Event.json"), zip);
+        }
+        Path sources = Files.createDirectory(folder.resolve("sources"));
+        Path module = Files.writeString(sources.resolve("module-info.java"), """
+                module consumer {
+                    requires java.sql;
+                    requires static dev.wirecord.annotation;
+                    requires dev.wirecord.runtime;
+                    requires static producer;
+                    provides dev.wirecord.codec.CodecProvider with consumer.Codecs;
+                }
+                """);
+        Path copy = Files.writeString(sources.resolve("View.java"), """
+                package consumer;
+                @dev.wirecord.annotation.KafkaEvent(byName = true, copyOf = "orders/%s")
+                public record View(%s id) {}
+                """.formatted(schema, type));
+        String modulePath = Stream.concat(Compilations.classPath().stream(), Stream.of(jar.toFile()))
+                .map(File::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+
+        List<String> reported = diagnostics(clean("--module-path", modulePath, "-Awirecord.provider=consumer.Codecs")
+                .compile(module, copy));
+
+        if (error.isEmpty()) {
+            assertEquals(List.of(), reported);
+        } else {
+            assertTrue(reported.get(0).startsWith(error), reported.toString());
+        }
     }
 
     @Test
