@@ -12,6 +12,9 @@ import java.lang.annotation.Target;
  *
  * <pre>{@code
  * enum Status { NEW, @KafkaName("PAYED") PAID }
+ *
+ * @KafkaEvent(byName = true)
+ * record Order(String id, Status status) {}
  * }</pre>
  */
 @Documented
