@@ -90,6 +90,7 @@ public final class OpeningProcessor extends AbstractProcessor {
                 ProviderProcessor.PROVIDER_OPTION,
                 LockOptions.FILE,
                 LockOptions.MODE,
+                LockOptions.BASE,
                 SchemasProcessor.SCHEMAS_OPTION,
                 SchemasProcessor.RELEASED_OPTION,
                 ExportSession.OPTION);
