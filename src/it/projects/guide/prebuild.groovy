@@ -2,7 +2,7 @@
 def support = new URLClassLoader([new File(supportClasses).toURI().toURL()] as URL[], (ClassLoader) null)
 def type = support.loadClass('dev.wirecord.support.GuideProject')
 def project = type.newInstance(basedir.toPath())
-type.blocks(new File(basedir, '../../../../site/guide').toPath()).each { project.save(it) }
+type.blocks(new File(basedir, '../../../../site').toPath()).each { project.save(it) }
 
 // Chapter 7 tells the reader to plant this bug.
 def copy = { from, to ->

@@ -50,7 +50,7 @@ class ReadmeTest {
 
     @Test
     void readmeShowsExcerptsOfTheTestedBuildFiles() {
-        assertExcerpt("xml", Page.read("guide/01-first-message.md"));
+        assertExcerpt("xml", Page.read("index.md"));
         assertExcerpt("kotlin", Page.read("reference/gradle.md"));
     }
 
@@ -83,8 +83,7 @@ class ReadmeTest {
         String build = versions(Files.readString(Path.of("pom.xml"))).get(0);
         assertEquals(List.of(build), versions(CATALOG.text()));
         assertTrue(README.text().contains("The version is " + build + "."));
-        assertEquals(
-                List.of(build), versions(Page.read("guide/01-first-message.md").text()));
+        assertEquals(List.of(build), versions(Page.read("index.md").text()));
     }
 
     private static List<String> versions(String xml) {

@@ -28,9 +28,11 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Follows the guide in an empty directory, and compares the output of each command with the page. javac and java replace
+ * Follows each route of the guide in an empty directory, with only the dependencies of its pom, and compares the output of each command with the page. javac and java replace
  * Maven, which is too slow to start for every step; src/it/projects/guide builds the result with Maven and runs its tests.
  */
 class GuideTest {
@@ -38,22 +40,23 @@ class GuideTest {
     private static final String RUN = "mvn -q compile exec:java -Dexec.mainClass=";
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
-    private final List<Page.Block> blocks;
+    private final List<Page.Block> blocks = GuideProject.blocks(Repository.path("src/site"));
     private final List<String> rejected = new ArrayList<>();
     private boolean isCompiled;
 
     @TempDir
     Path project;
 
-    GuideTest() throws IOException {
-        blocks = GuideProject.blocks(Repository.path("src/site/guide"));
+    static List<String> routes() {
+        return GuideProject.ROUTES;
     }
 
-    @Test
+    @ParameterizedTest
+    @MethodSource("routes")
     @Tag("slow")
     @Tag("core")
-    void everyCommandPrintsWhatTheGuideShows() throws Exception {
-        for (Page.Block block : blocks) {
+    void everyCommandPrintsWhatTheGuideShows(String route) throws Exception {
+        for (Page.Block block : GuideProject.blocks(Repository.path("src/site"), List.of(route))) {
             if (!block.language().equals("text")) {
                 new GuideProject(project).save(block);
                 isCompiled = false;
@@ -66,7 +69,10 @@ class GuideTest {
             }
         }
 
-        assertEquals(List.of("LockFieldNew"), Page.matches("\\[(Lock\\w+)]", String.join("", rejected)));
+        assertEquals("", compile());
+        assertEquals(
+                route.equals("Your own API") ? List.of("LockFieldNew") : List.of(),
+                Page.matches("\\[(Lock\\w+)]", String.join("", rejected)));
     }
 
     @Test
@@ -129,7 +135,8 @@ class GuideTest {
         for (String argument : Page.matches("<arg>(.*?)</arg>", Files.readString(project.resolve("pom.xml")))) {
             options.add(argument.replace("${project.basedir}", project.toString())
                     .replace("${project.build.directory}", target.toString())
-                    .replace("${lock.mode}", "update"));
+                    .replace("${lock.mode}", "update")
+                    .replace("${lock.base}", "wire.lock"));
         }
         options.addAll(List.of(
                 "-s",
@@ -138,7 +145,7 @@ class GuideTest {
         options.addAll(
                 List.of("-d", Files.createDirectories(target.resolve("classes")).toString()));
         // From JDK 23 on, javac looks for processors only if an option enables them.
-        options.addAll(List.of("-processorpath", CLASS_PATH));
+        options.addAll(List.of("-processorpath", CLASS_PATH, "-classpath", declaredClassPath()));
         List<Path> sources = JavaSource.under(project.resolve("src/main/java")).stream()
                 .map(JavaSource::file)
                 .toList();
@@ -160,6 +167,10 @@ class GuideTest {
             assertEquals(lockBefore, lock(), "a failed build must not change the lock");
         }
         return messages;
+    }
+
+    private String declaredClassPath() throws IOException {
+        return DeclaredClassPath.of(Files.readString(project.resolve("pom.xml")));
     }
 
     private String lock() throws IOException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.Page;
+import dev.wirecord.support.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,18 +21,22 @@ import org.junit.jupiter.api.io.TempDir;
 class LockWorkflowTest {
 
     private static final String MAVEN = """
-            mvn() {
-                mode=update
-                for argument; do case $argument in -Dlock.mode=*) mode=${argument#*=} ;; esac; done
+            mvn() (
+                mode=update base=wire.lock
+                for argument; do case $argument in -Dlock.mode=*) mode=${argument#*=} ;; -Dlock.base=*) base=${argument#*=} ;; esac; done
                 "$JAVAC" -J-XX:TieredStopAtLevel=1 -proc:only -processorpath "$CLASSPATH" -d "$(mktemp -d "$OUTPUT/XXXXXX")" \\
-                    -Awirecord.lock=wire.lock -Awirecord.lock.mode="$mode" Order.java
-            }
+                    -Awirecord.lock=wire.lock -Awirecord.lock.mode="$mode" -Awirecord.lock.base="$base" Order.java
+            )
             """;
 
-    private static final String CI = Page.read("guide/03-change-an-api.md")
-            .section("Use the lock in a team")
-            .blocks("sh")
-            .get(0);
+    private static final String CI = "BASE=origin/main\n"
+            + Page.read("guide/03-change-an-api.md")
+                    .section("Use the lock in a team")
+                    .blocks("sh")
+                    .get(0);
+
+    /** The script of earlier releases, which builds a second time in {@code compare} mode. */
+    private static final String RELEASED_CI = Repository.read("src/it/api/released/check-lock.sh");
 
     private record Result(int status, String output) {}
 
@@ -52,8 +57,37 @@ class LockWorkflowTest {
     }
 
     @Test
-    void aRevertFailsUntilItsFieldIsRetired() throws Exception {
+    void aRevertFailsUntilTheLockHasItsFieldAgain() throws Exception {
         Result reverted = run(CI);
+        assertNotEquals(0, reverted.status);
+        assertTrue(reverted.output.contains("[LockBaseChanged]"), reverted.output);
+
+        write("String id", "@KafkaRetired record Retired(@KafkaField(tag = 0) String coupon) {}");
+        assertPasses("git checkout -q origin/main -- wire.lock && mvn compile && git commit -qam retire");
+        assertPasses(CI);
+    }
+
+    @Test
+    void aTrailerOrANewLockPasses() throws Exception {
+        assertPasses("git commit -q --allow-empty -m 'Free tag 0' -m 'Wire-Lock-Override: never deployed'");
+        assertPasses(CI);
+
+        assertPasses("git rm -q wire.lock && git commit -qm none && git update-ref refs/remotes/origin/main HEAD");
+        assertPasses("mvn compile && git add wire.lock && git commit -qm lock");
+        assertEquals(new Result(0, "wire.lock is new.\n"), run(CI));
+    }
+
+    @Test
+    void anUnknownBaseFails() throws Exception {
+        assertPasses("git reset -q --hard origin/main");
+        assertPasses(CI);
+
+        assertNotEquals(0, run("git update-ref -d refs/remotes/origin/main\n" + CI).status);
+    }
+
+    @Test
+    void withTheReleasedScriptARevertFailsUntilItsFieldIsRetired() throws Exception {
+        Result reverted = run(RELEASED_CI);
 
         String retired = "@KafkaRetired record Retired(@KafkaField(tag = 0) String coupon) {}";
         assertNotEquals(0, reverted.status);
@@ -63,37 +97,41 @@ class LockWorkflowTest {
 
         write("String id", retired);
         assertPasses("mvn compile && git commit -qam retire");
-        assertPasses(CI);
+        assertPasses(RELEASED_CI);
         assertEquals("", run("git status --porcelain").output);
     }
 
     @Test
-    void aTrailerOverridesTheComparison() throws Exception {
+    void withTheReleasedScriptATrailerOverridesTheComparison() throws Exception {
         assertPasses("git commit -q --allow-empty -m 'Free tag 0' -m 'Wire-Lock-Override: never deployed'");
 
-        assertPasses(CI);
+        assertPasses(RELEASED_CI);
     }
 
     @Test
-    void aRevertThatIsPushedToMainFails() throws Exception {
+    void withTheReleasedScriptARevertThatIsPushedToMainFails() throws Exception {
         assertPasses("git update-ref refs/remotes/origin/main HEAD");
-        assertTrue(run(CI).output.contains("[LockFieldGone]"));
+        assertTrue(run(RELEASED_CI).output.contains("[LockFieldGone]"));
 
         assertPasses("git commit -q --allow-empty -m later && git update-ref refs/remotes/origin/main HEAD");
-        assertTrue(run("BEFORE_PUSH=$(git rev-parse HEAD~2)\n" + CI).output.contains("[LockFieldGone]"));
+        assertTrue(run("BEFORE_PUSH=$(git rev-parse HEAD~2)\n" + RELEASED_CI)
+                .output
+                .contains("[LockFieldGone]"));
     }
 
     @Test
-    void theFirstLockPassesWithAMessage() throws Exception {
+    void withTheReleasedScriptTheFirstLockPassesWithAMessage() throws Exception {
         assertPasses("git rm -q wire.lock && git commit -qm none && git update-ref refs/remotes/origin/main HEAD");
         assertPasses("mvn compile && git add . && git commit -qm lock");
 
-        assertEquals(new Result(0, "This is the first wire lock, so there is nothing to compare with.\n"), run(CI));
+        assertEquals(
+                new Result(0, "This is the first wire lock, so there is nothing to compare with.\n"), run(RELEASED_CI));
     }
 
     @Test
-    void aShallowCloneFailsWithAMessage() throws Exception {
-        Result shallow = run("git clone -q --depth 1 \"file://$PWD\" \"$OUTPUT/clone\" && cd \"$OUTPUT/clone\"\n" + CI);
+    void withTheReleasedScriptAShallowCloneFailsWithAMessage() throws Exception {
+        Result shallow =
+                run("git clone -q --depth 1 \"file://$PWD\" \"$OUTPUT/clone\" && cd \"$OUTPUT/clone\"\n" + RELEASED_CI);
 
         assertEquals(
                 new Result(1, "The wire lock cannot be compared in a shallow clone. Fetch the whole history.\n"),

@@ -5,18 +5,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The project that a reader of the guide creates from its listings. */
 public record GuideProject(Path directory) {
 
-    private static final String DEPENDENCIES = "<!-- Later chapters add their dependencies here. -->";
+    /** The headings of the routes on the manual's index page. */
+    public static final List<String> ROUTES = List.of("Your own API", "Events in topics", "Kafka's protocol");
 
-    /** Reads the code blocks of all chapters in a directory, in reading order. */
-    public static List<Page.Block> blocks(Path guide) throws IOException {
-        List<Page.Block> blocks = new ArrayList<>();
-        try (Stream<Path> chapters = Files.list(guide)) {
-            chapters.sorted().forEach(chapter -> blocks.addAll(new Page(Repository.read(chapter)).blocks()));
+    private static final String DEPENDENCIES = "<!-- The chapters add their dependencies here. -->";
+
+    /** Reads the code blocks of the project setup and of all routes, in reading order. */
+    public static List<Page.Block> blocks(Path site) {
+        return blocks(site, ROUTES);
+    }
+
+    /** Reads the code blocks of the project setup and of the chapters that the index lists for some routes. */
+    public static List<Page.Block> blocks(Path site, List<String> routes) {
+        Page index = new Page(Repository.read(site.resolve("index.md")));
+        List<Page.Block> blocks =
+                new ArrayList<>(index.section("Create a project").blocks());
+        for (String route : routes) {
+            for (String chapter :
+                    Page.matches("]\\((guide/[^)]+)", index.section(route).text())) {
+                blocks.addAll(new Page(Repository.read(site.resolve(chapter))).blocks());
+            }
         }
         return blocks;
     }
@@ -27,7 +39,13 @@ public record GuideProject(Path directory) {
         if (code.startsWith("<project")) {
             write("pom.xml", code);
         } else if (code.startsWith("<dependency>")) {
-            write("pom.xml", Files.readString(directory.resolve("pom.xml")).replace(DEPENDENCIES, code + DEPENDENCIES));
+            for (String dependency : Page.matches("(?s)(<dependency>.*?</dependency>)", code)) {
+                String pom = Files.readString(directory.resolve("pom.xml"));
+                // Each route adds what it needs, so two of them can add the same.
+                if (!pom.contains(dependency)) {
+                    write("pom.xml", pom.replace(DEPENDENCIES, dependency + "\n" + DEPENDENCIES));
+                }
+            }
         } else if (code.startsWith("// src/")) {
             write(code.substring("// ".length(), code.indexOf('\n')), code);
         }
