@@ -3,3 +3,5 @@
     def report = new File(basedir, "target/surefire-reports/TEST-org.example.frontend.${name}.xml")
     assert report.text.contains("tests=\"$count\"")
 }
+// The invoker plugin fails the build for any other result, such as the map that `each` returns.
+return true
