@@ -24,6 +24,21 @@ import java.util.Set;
  * APIs with a valid header stay as they are.
  *
  * <p>Immutable and thread-safe.
+ *
+ * <p>These parts are masked:
+ *
+ * <ul>
+ *   <li>Raw SASL tokens, which follow SaslHandshake v0: the whole frame and its response, even if the token was
+ *       pipelined or the capture lacks the handshake.
+ *   <li>Any other frame without a valid request header: the whole frame and its response; it may be listed as a SASL
+ *       token.
+ *   <li>SaslAuthenticate, AlterUserScramCredentials, delegation token APIs, Envelope: tokens, salts, salted passwords,
+ *       HMACs, embedded messages and unknown tagged fields.
+ *   <li>AlterConfigs, IncrementalAlterConfigs, DescribeConfigs, CreateTopics, StreamsGroupHeartbeat,
+ *       StreamsGroupDescribe: values of secret configs, error messages in the response to a request that sets one, and
+ *       unknown tagged fields.
+ *   <li>A malformed body or an unknown version of one of these APIs: everything after the correlation id.
+ * </ul>
  */
 public final class Redactor {
 

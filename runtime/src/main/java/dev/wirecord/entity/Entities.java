@@ -24,6 +24,23 @@ import java.util.Objects;
  * inspected.
  *
  * <p>Thread-safe.
+ *
+ * <p>The exceptions have these causes:
+ *
+ * <ul>
+ *   <li>{@code UnknownApiException}, {@code UnsupportedVersionException}: the registry lacks the API or version.
+ *   <li>{@code MalformedMessageException}: bytes that another parser could read differently: duplicate or unordered
+ *       tags, incorrect tag sizes, padded varints, invalid UTF-8 in a name, an incorrect size prefix, trailing bytes
+ *       after a response. Also more than 1,000,000 elements in a list with entities.
+ *   <li>{@code UnsupportedEntityException}: an Envelope with an embedded message, an unknown config resource type or
+ *       coordinator key type, a malformed share key, more than 1,000,000 entities in {@code list}, or more than {@code
+ *       withMaxEntities} allows in {@code list} and {@code rename}.
+ *   <li>{@code InvalidValueException}: a new name of more than 32,767 bytes. Kafka's limit of 249 characters for a
+ *       topic is left to the broker.
+ * </ul>
+ *
+ * <p>Trailing bytes after a request pass, because brokers ignore them and librdkafka sends some. ApiVersions responses
+ * have no entities and pass unread, because they may be in version 0 whatever the request's version is.
  */
 public final class Entities {
 

@@ -4,7 +4,20 @@ import dev.wirecord.schema.EntityType;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what {@link Entities#rename} does with each entity. Dropping removes the nearest enclosing list element. */
+/**
+ * Decides what {@link Entities#rename} does with each entity. Dropping removes the nearest enclosing list element.
+ *
+ * <p>The mapper is not called for the rest of a dropped element.
+ *
+ * <p>Null names, empty names, empty regexes and the zero topic id are not entities. The exception is the empty group
+ * id, which is a real group in OffsetCommit, OffsetFetch, DescribeGroups and DeleteGroups, and is therefore always
+ * mapped.
+ *
+ * <p>An entity outside any list, such as JoinGroup's {@code GroupId}, cannot be dropped. This includes the cursors of
+ * DescribeTopicPartitions. When a client pages through all topics, {@code NextCursor} can name a foreign topic.
+ * Passing it on would leak the name, and removing it would end the listing before the tenant's remaining topics, so
+ * {@code rename} throws. It cannot happen if the request names its topics.
+ */
 @FunctionalInterface
 @SuppressWarnings("exports") // callers do not need JSpecify
 public interface EntityMapper {

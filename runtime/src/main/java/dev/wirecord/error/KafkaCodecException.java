@@ -1,6 +1,11 @@
 package dev.wirecord.error;
 
-/** The superclass of all errors that codecs, frames and the registry throw. */
+/**
+ * The superclass of all errors that codecs, frames and the registry throw.
+ *
+ * <p>An index in a field path is the position on the wire, where sets and maps are sorted. Encoding reports the
+ * position in iteration order for a struct in a set, and for an element or key that is null or fails its conversion.
+ */
 public abstract class KafkaCodecException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -8,6 +8,11 @@ package dev.wirecord.io;
  * <p>Kafka's clients accept responses of any size, and so should a client whose brokers may send more than 100 MiB at
  * once: {@link #withMaxFrameBytes} raises the limit.
  *
+ * <p>Elements that take no bytes have a fixed limit. In a version that is not flexible, a {@code List<Empty>} of
+ * {@code record Empty()} is only a count, so four bytes could ask for two billion objects. Such a list may have 1,000
+ * elements. One with 5,000 is accepted only if 5,000 more bytes follow it in its message or tagged field, and no
+ * {@code Set} of structs is around or after it.
+ *
  * @param maxFrameBytes the largest size prefix of a frame
  * @param maxArrayElements the most elements in one array
  * @param maxTaggedFields the most fields in one tag section

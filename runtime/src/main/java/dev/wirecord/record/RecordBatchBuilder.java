@@ -26,6 +26,20 @@ import java.util.zip.CRC32C;
  *
  * <p>A batch without records is only its header, 61 bytes, and never compressed. Use an instance from one thread at a
  * time.
+ *
+ * <p>A gateway that must drop records from a Produce request has to take these steps:
+ *
+ * <ul>
+ *   <li>Append the remaining records to a new {@code RecordBatchBuilder}, with the same {@code producer}, {@code
+ *       transactional} and {@code compression} settings.
+ *   <li>Respond for the partition itself if no record remains.
+ *   <li>For idempotent producers, lower the base sequence of every later batch by the number of records dropped before
+ *       it. A retry must get the same sequence as its first attempt. This state is per producer id, epoch and
+ *       partition, and must survive reconnects and failover.
+ * </ul>
+ *
+ * <p>Even then, the producer reports incorrect offsets, because it adds each record's original index to the base
+ * offset.
  */
 public final class RecordBatchBuilder extends BatchSettings {
 

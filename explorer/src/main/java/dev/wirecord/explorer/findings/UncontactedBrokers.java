@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
  * Finds leaders and coordinators that a client needs but never contacts, typically because their host name does not resolve. Missing
  * traffic alone proves little: a client may not use every partition, and a capture may cover only one broker. So the client must also
  * repeat its lookup, or stop after it. Otherwise the broker is reported as not checked.
+ *
+ * <p>Addresses are matched with brokers by the partitions and groups that they serve, without DNS.
  */
 final class UncontactedBrokers {
 

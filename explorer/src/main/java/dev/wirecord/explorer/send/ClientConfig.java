@@ -20,7 +20,23 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** A client properties file, for Kafka's tools or for librdkafka. It tracks which configs were read, so that none is ignored silently. */
+/**
+ * A client properties file, for Kafka's tools or for librdkafka. It tracks which configs were read, so that none is ignored silently.
+ *
+ * <p>A file is read in librdkafka's format, as UTF-8 without escapes, if all of these hold:
+ *
+ * <ul>
+ *   <li>It has only {@code NAME=VALUE} lines and comments.
+ *   <li>It has no Java-only config.
+ *   <li>It has a librdkafka-only config, or a backslash that Java rejects.
+ * </ul>
+ *
+ * <p>Only that format can disable certificate verification. In it, the last of {@code sasl.mechanism} and {@code
+ * sasl.mechanisms} applies.
+ *
+ * <p>A UTF-8 file with configs of both clients also has no escapes, unless it has {@code sasl.jaas.config}, {@code
+ * ssl.truststore.*} or Java syntax such as an escaped backslash.
+ */
 final class ClientConfig {
 
     static final int MAX_BYTES = 1 << 20;

@@ -39,6 +39,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * <p>A class-level or global timeout does not override that default. For code that ignores interrupts, use
  * {@code threadMode = SEPARATE_THREAD}. Setup and teardown methods need their own timeout. An assumption may skip the
  * warm-up run.
+ *
+ * <p>These requests add no runs: heartbeats, empty polls, Metadata refreshes, ApiVersions, SASL, telemetry,
+ * LeaveGroup, and requests that equal an earlier one. Produce and the requests that extend or end a transaction always
+ * count.
+ *
+ * <p>In a rebalance after delivery, the other records are withheld until the member has rejoined, for at most 10 s. A
+ * group without an offset gets one at the delivered record.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

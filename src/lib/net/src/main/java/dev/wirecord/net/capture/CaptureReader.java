@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
  * for a missing packet can follow later events of other connections; their timestamps are not affected.
  *
  * <p>Use either {@link #next} or {@link #nextEvent} on one reader. Not thread-safe.
+ *
+ * <p>It tracks 50,000 connections with 256 MiB of buffers, and evicts some beyond that. One connection is limited to
+ * 10,000 in-flight requests or 128 MiB, its reorder queue to 16 MiB, and its boundary search to 8 MiB. A frame is
+ * limited to 100 MiB.
  */
 public final class CaptureReader implements Closeable {
 

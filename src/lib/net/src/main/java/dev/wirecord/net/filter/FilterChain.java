@@ -35,6 +35,27 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A chain logs each exception class, and the timeout, once a minute for each API, with the number of failures in
  * between. The other failures are logged at DEBUG.
+ *
+ * <p>If an exception comes from reading a record batch, only that batch's partition gets an error. The other
+ * partitions of a Produce request get REQUEST_TIMED_OUT, and are retried.
+ *
+ * <ul>
+ *   <li>A corrupt batch gets CORRUPT_MESSAGE, for which a consumer's {@code poll} throws an exception that names the
+ *       partition.
+ *   <li>A batch above the decompression limits gets MESSAGE_TOO_LARGE in Produce, and CORRUPT_MESSAGE in a fetch.
+ *   <li>A missing compression library gives all batches with that compression UNSUPPORTED_COMPRESSION_TYPE in Produce,
+ *       and CORRUPT_MESSAGE in a fetch.
+ *   <li>A failure of {@code context.topicNames} gives UNKNOWN_TOPIC_ID in Produce and Fetch. In a ShareFetch response
+ *       it is like any other exception.
+ *   <li>A network failure, as {@code OutageException} lists them, gives REQUEST_TIMED_OUT in Produce, unless the
+ *       request has been forwarded. In a fetch it is like any other exception.
+ *   <li>Any other exception gives UNKNOWN_SERVER_ERROR, which consumers log and retry, or CORRUPT_MESSAGE for records
+ *       that a share group has delivered before.
+ * </ul>
+ *
+ * <p>A failed or rejected fetch is delayed by 100 to 500 ms. No record of a failed Fetch response reaches the client.
+ * On the retries, the chain isolates the failing partition and delivers the others. That partition passes the filters
+ * again after 1 to 16 seconds, or when the consumer seeks past the batch.
  */
 public final class FilterChain {
 

@@ -9,6 +9,11 @@ import java.util.function.Supplier;
  *
  * <p>Code that holds it must not wait, do I/O or call user code, which includes rules, listeners, log handlers and collections
  * passed in by a test. Do such work before or after, or pass it to {@link #runOutside}.
+ *
+ * <p>It is taken only at the entry points: requests, timer tasks, new connections and the public methods. {@code
+ * ArchitectureTest} rejects other locks.
+ *
+ * <p>Responses are encoded after the lock is released, so they must not refer to mutable state.
  */
 public final class ClusterLock {
 

@@ -6,7 +6,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Compares a strict mock with three real brokers, while two of them stop and return. */
+/**
+ * Compares a strict mock with three real brokers, while two of them stop and return.
+ *
+ * <p>Kafka applies changes later than the mock, so reads are repeated until the responses are equal. Writes are
+ * repeated only after an error.
+ *
+ * <p>Coordinator outages are caused by raising {@code min.insync.replicas}. Share coordinator outages and session
+ * timeouts would take a minute on a real cluster, so they are tested only on the mock.
+ */
 public final class ClusterComparison {
 
     /** The configs that the real brokers need. */

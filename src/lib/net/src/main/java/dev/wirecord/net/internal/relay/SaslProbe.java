@@ -20,6 +20,16 @@ import org.jspecify.annotations.Nullable;
  * Tests in the background whether a broker's listener has SASL disabled, and caches the result. A SASL listener closes a
  * connection without authentication, so the probe needs its own. Behind a load balancer, it may reach another broker than the
  * client has, so its result is only a hint. Thread-safe.
+ *
+ * <p>If a session check has no result after one second, the broker counts as stalled. A filter then responds only if
+ * the client has neither attempted SASL nor got an authentication error, and a probe has found SASL disabled at most
+ * 10 seconds before the client connected. That result lasts for one minute of a stall, and is revoked for all
+ * connections when the address accepts a SaslHandshake that follows ApiVersions.
+ *
+ * <p>A gateway with filters sends the probe to Kafka 2.7 and later, which it recognizes by SaslHandshake and
+ * UpdateFeatures. It uses a separate connection with the client id {@code wirecord-sasl-probe}, and no client waits
+ * for it. A SASL listener closes that connection and logs a warning, and is not probed again for an hour. A {@code
+ * KafkaRelay} whose bootstrap has a handler sends no probe.
  */
 public final class SaslProbe {
     private static final Logger LOG = System.getLogger(SaslProbe.class.getName());

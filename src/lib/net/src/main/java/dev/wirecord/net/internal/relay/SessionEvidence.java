@@ -18,6 +18,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a broker's responses on one connection show about the client's SASL session, and so which requests a session check still
  * needs. It must get only the broker's own responses, not those of a filter or rule. Thread-safe.
+ *
+ * <p>The check sends:
+ *
+ * <ul>
+ *   <li>nothing, if the gateway has seen an ApiVersions response without SaslHandshake.
+ *   <li>nothing, if the gateway has seen a forwarded request succeed without SASL.
+ *   <li>ApiVersions as needed, if the gateway has seen SaslHandshake offered without SaslAuthenticate and
+ *       UpdateFeatures, so that no client can authenticate.
+ *   <li>ApiVersions, if the gateway has seen the client authenticate with PLAIN, SCRAM or OAUTHBEARER, within the
+ *       session lifetime.
+ *   <li>ApiVersions, if the gateway has seen a forwarded request succeed after any mechanism, if the session does not
+ *       expire.
+ *   <li>ApiVersions as needed, then Metadata without topics, if the gateway has seen anything else.
+ * </ul>
+ *
+ * <p>Proxies that terminate SASL serve ApiVersions without a session, and may reject other requests with an error
+ * response, so neither proves one. SaslAuthenticate v0 hides the session lifetime, and counts as "anything else". A
+ * controller gets UpdateFeatures without updates instead of Metadata.
+ *
+ * <p>That last request has the client id {@code wirecord-session-check}. A server or Netty service responds to it even
+ * if it does not serve Metadata; any other upstream with SASL must offer one of the two APIs. Filters and rules apply
+ * to it, because those may enforce authentication; a mock with {@code sasl(..)} skips its rules.
  */
 public final class SessionEvidence {
 

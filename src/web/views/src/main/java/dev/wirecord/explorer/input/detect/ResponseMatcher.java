@@ -16,6 +16,11 @@ import java.util.function.BiFunction;
 /**
  * Matches the frames of one connection with the requests before them, also if a response is malformed. A method that
  * returns a response advances the channel past it.
+ *
+ * <p>A corrected size prefix counts only if the input ends there or another frame starts.
+ *
+ * <p>If several requests have the correlation id of a frame, it belongs to the oldest one that it fits. A well-formed
+ * response to Produce with {@code acks=0} is reported, but leaves the exit code at 0.
  */
 public final class ResponseMatcher {
 
