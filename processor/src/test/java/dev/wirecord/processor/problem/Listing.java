@@ -4,112 +4,183 @@ import dev.wirecord.processor.fixture.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The smallest part of a {@link ProblemFolder} that causes its problem.
+ * The part of a {@link ProblemFolder} that the page of diagnostics shows. Imports, {@code class Input}, stand-ins for
+ * Jackson's annotations and the default {@code package-info.java} are never shown, and come from the folder.
  *
- * @param kind "error", "warning" or "note"
  * @param files the text of each file, by its path in the folder
+ * @param options the processor's options, as in the folder's file
  */
-record Listing(String kind, String message, Map<String, String> files) {
+record Listing(ProblemFolder folder, Map<String, String> files, List<String> options) {
 
-    private static final Pattern CARET = Pattern.compile("(?m)^ *// *\\^ (?:(warning|note) )?\\[(\\w+)] (.*)\\n");
-    private static final Pattern WRAPPER = Pattern.compile("(?s)(.*?\\n(?:public )?class Input \\{\\n)\\n*(.*\\n)}\\n");
-    private static final Pattern TYPE = Pattern.compile("\\b(?:record|class|enum|interface) (\\w+)");
-    private static final Pattern MESSAGE = Pattern.compile("@Kafka(Event|Message)");
-    private static final Pattern SUPERTYPE = Pattern.compile("\\b(?:implements|extends) (\\w+)");
+    private static final Pattern CARET = Pattern.compile("(?m)^ *// *\\^ .*\\n?");
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import .*\\n");
+    private static final Pattern WRAPPER =
+            Pattern.compile("package org.example;\\s+class Input \\{\\n((?:(?!}).*\\n)*+)}\\s*");
+    private static final Pattern STAND_IN =
+            Pattern.compile("(?m)^(?: {4}@.*\\n)*? {4}@interface Json\\w+ \\{(?:.*}|(?s:.*?)\\n {4}})\\n");
+    private static final Pattern BLOCK = Pattern.compile("(?ms)(?:^`([^`\\n]+)`:\\n\\n)?^```(\\w+)\\n(.*?)^```\\n");
+    private static final String PACKAGE_INFO = "package-info.java";
 
+    /** Returns all that can be shown of a folder. */
     static Listing of(ProblemFolder folder) {
-        return folder.inputs().stream()
-                .flatMap(input -> candidates(folder, input))
-                .min(Comparator.comparingInt(
-                        listing -> String.join("", listing.files.values()).length()))
-                .orElseThrow();
-    }
-
-    /** Returns a listing for each place at which a source has the folder's problem. */
-    private static Stream<Listing> candidates(ProblemFolder folder, Path input) {
-        String source = Folders.text(input);
-        Matcher wrapper = WRAPPER.matcher(source);
-        boolean hasMembers = wrapper.matches();
-        List<String> members =
-                hasMembers ? List.of(wrapper.group(2).split("(?<=\\n)\\n(?= {4}[^ }])", -1)) : List.of(source);
-        return members.stream()
-                .flatMap(member -> CARET.matcher(member)
-                        .results()
-                        .filter(caret -> caret.group(2).equals(folder.id()))
-                        .map(caret -> {
-                            String needed = String.join("\n", needed(members, member, caret.group(3)));
-                            String text = withoutCarets(
-                                    hasMembers ? wrapper.group(1) + needed.stripTrailing() + "\n}\n" : needed);
-                            return new Listing(
-                                    caret.group(1) == null ? "error" : caret.group(1),
-                                    caret.group(3),
-                                    files(folder, input, text, caret.group(3)));
-                        }));
-    }
-
-    /** Returns a member with those that it or the message names, their subtypes and a message that uses them, in the order of the source. */
-    private static List<String> needed(List<String> members, String member, String message) {
-        List<String> needed = new ArrayList<>(List.of(member));
-        for (boolean hasGrown = true; hasGrown; ) {
-            String text = withoutCarets(String.join("", needed));
-            hasGrown = needed.addAll(members.stream()
-                    .filter(other -> !needed.contains(other))
-                    .filter(other ->
-                            names(TYPE, withoutCarets(other)).limit(1).anyMatch(name -> mentions(text + message, name))
-                                    || names(SUPERTYPE, withoutCarets(other))
-                                            .anyMatch(name -> text.contains("sealed interface " + name + " ")))
-                    .toList());
-            if (!hasGrown && !MESSAGE.matcher(text).find()) {
-                // Most types are checked only as a part of a message.
-                hasGrown = needed.addAll(members.stream()
-                        .filter(other -> !needed.contains(other)
-                                && names(TYPE, text).anyMatch(name -> mentions(withoutCarets(other), name)))
-                        .limit(1)
-                        .toList());
-            }
-        }
-        return members.stream().filter(needed::contains).toList();
-    }
-
-    private static Map<String, String> files(ProblemFolder folder, Path input, String source, String message) {
         Map<String, String> files = new LinkedHashMap<>();
-        files.put(name(folder, input), source);
-        List<Path> others =
-                folder.files().stream().filter(file -> !file.equals(input)).toList();
-        boolean namesSchema = others.stream().anyMatch(file -> isSchema(file) && message.contains(name(folder, file)));
-        for (Path file : others) {
+        Stream.concat(folder.inputs().stream(), folder.files().stream())
+                .filter(file -> !isHidden(folder, file))
+                .forEach(file -> files.put(name(folder, file), shown(file)));
+        return new Listing(
+                folder,
+                files,
+                allOptions(folder).filter(option -> option.startsWith("-A")).toList());
+    }
+
+    /** Parses the result of {@link #markdown}. */
+    static Listing parse(ProblemFolder folder, String markdown) {
+        Map<String, String> files = new LinkedHashMap<>();
+        for (MatchResult block : BLOCK.matcher(markdown).results().toList()) {
+            String name = block.group(1);
+            if (name == null) {
+                name = name(
+                        folder,
+                        folder.inputs().stream()
+                                .filter(Listing::isWrapped)
+                                .findFirst()
+                                .orElseThrow());
+            }
+            files.put(name, block.group(3));
+        }
+        Listing all = new Listing(folder, files, of(folder).options);
+        return all.withOptions(all.options.stream()
+                .filter(option -> all.isImplied(option) || markdown.contains(quote(option)))
+                .toList());
+    }
+
+    Listing withFiles(Map<String, String> newFiles) {
+        return new Listing(folder, newFiles, options);
+    }
+
+    Listing withOptions(List<String> newOptions) {
+        return new Listing(folder, files, newOptions);
+    }
+
+    String markdown() {
+        StringBuilder text = new StringBuilder();
+        files.forEach((name, content) -> {
+            String language = name.endsWith(".java") ? "java" : name.endsWith(".json") ? "json" : "text";
+            text.append(isWrapped(folder.path().resolve(name)) ? "" : "\n`" + name + "`:\n");
+            text.append("\n```" + language + "\n" + content + "```\n");
+        });
+        String shown = options.stream()
+                .filter(option -> !isImplied(option))
+                .map(Listing::quote)
+                .collect(Collectors.joining(" "));
+        return text + (shown.isEmpty() ? "" : "\nOptions: " + shown + "\n");
+    }
+
+    /** Writes the listing into an empty directory, with what it needs to compile. */
+    ProblemFolder writeTo(Path directory) throws IOException {
+        for (Path file : folder.files()) {
             String name = name(folder, file);
-            if (name.equals("wire.lock") && isText(file)) {
-                files.put(name, blocksOf(Folders.text(file), source + message));
-            } else if (isText(file) && (!isSchema(file) || !namesSchema || message.contains(name))) {
-                files.put(name, withoutCarets(Folders.text(file)));
+            Path target = directory.resolve(name);
+            Files.createDirectories(target.getParent());
+            if (files.containsKey(name) || isWrapped(file)) {
+                Files.writeString(target, complete(file, files.getOrDefault(name, "")));
+            } else if (isHidden(folder, file) && !name.equals("options")) {
+                Files.copy(file, target);
             }
         }
-        return files;
+        Files.write(
+                directory.resolve("options"),
+                allOptions(folder)
+                        .filter(option -> !option.startsWith("-A") || options.contains(option))
+                        .toList());
+        return new ProblemFolder(directory);
     }
 
-    /** Returns a lock without the blocks of records that the listing lacks. */
-    private static String blocksOf(String lock, String listing) {
-        return Stream.of(lock.split("(?m)^(?=org\\.example\\.)", -1))
-                .filter(block -> !block.startsWith("org.example.")
-                        || mentions(
-                                listing, block.substring(0, block.indexOf(':')).replaceFirst(".*\\.", "")))
-                .collect(Collectors.joining());
+    /** Returns whether the page's introduction says that a shown file brings this option. */
+    private boolean isImplied(String option) {
+        return (option.equals("-Awirecord.lock=${folder}/wire.lock") && files.containsKey("wire.lock"))
+                || (option.equals("-Awirecord.schemas=${folder}")
+                        && files.keySet().stream().anyMatch(name -> name.endsWith(".json")));
     }
 
-    private static boolean isSchema(Path file) {
-        return file.toString().endsWith(".json");
+    private static String quote(String option) {
+        return "`" + option.replace("${folder}/", "").replace("${folder}", ".") + "`";
+    }
+
+    private static Stream<String> allOptions(ProblemFolder folder) {
+        Path file = folder.path().resolve("options");
+        return Files.exists(file) ? Folders.text(file).lines() : Stream.empty();
+    }
+
+    private static boolean isHidden(ProblemFolder folder, Path file) {
+        String name = name(folder, file);
+        return name.equals("options")
+                || !isText(file)
+                || Folders.text(file).startsWith("package com.fasterxml.")
+                || (name.equals(PACKAGE_INFO)
+                        && shown(file).equals("@KafkaSchemas\npackage org.example;\n")
+                        && folder.files().stream()
+                                .anyMatch(other -> other.toString().endsWith(".json")));
+    }
+
+    private static String shown(Path file) {
+        String text = source(file);
+        Matcher wrapper = WRAPPER.matcher(text);
+        if (wrapper.matches()) {
+            text = STAND_IN.matcher(wrapper.group(1))
+                    .replaceAll("")
+                    .stripTrailing()
+                    .stripIndent();
+        } else if (file.endsWith(PACKAGE_INFO)) {
+            // The annotation is indented only to make room for the caret's comment.
+            text = text.replaceAll("(?m)^/\\*\\*.*\\n|^ +(?=@)", "");
+        }
+        return tidy(text);
+    }
+
+    /** Removes the blank lines and line breaks that remain around deleted text. */
+    static String tidy(String text) {
+        String tidy = text.replaceAll("\\n{3,}", "\n\n")
+                .replaceAll("\\{\\n\\n", "{\n")
+                .replaceAll("\\n\\n(?= *})", "\n")
+                .replaceAll("\\{\\s+}", "{}")
+                .replaceAll("\\(\\n +(?=.*\\) \\{)", "(")
+                .strip();
+        return tidy.isEmpty() ? "" : tidy + "\n";
+    }
+
+    /** Reverses {@link #shown}. */
+    private static String complete(Path file, String shown) {
+        String imports = all(IMPORT, Folders.text(file));
+        if (isWrapped(file)) {
+            return "package org.example;\n" + imports + "class Input {\n" + shown + all(STAND_IN, source(file)) + "}\n";
+        }
+        Matcher declaration = Pattern.compile("(?m)^package .*\\n").matcher(shown);
+        int start = declaration.find() ? declaration.end() : 0;
+        return shown.substring(0, start) + imports + shown.substring(start);
+    }
+
+    private static String all(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(MatchResult::group).collect(Collectors.joining());
+    }
+
+    private static boolean isWrapped(Path file) {
+        return file.toString().endsWith(".java")
+                && WRAPPER.matcher(source(file)).matches();
+    }
+
+    private static String source(Path file) {
+        return IMPORT.matcher(CARET.matcher(Folders.text(file)).replaceAll("")).replaceAll("");
     }
 
     private static boolean isText(Path file) {
@@ -122,17 +193,5 @@ record Listing(String kind, String message, Map<String, String> files) {
 
     private static String name(ProblemFolder folder, Path file) {
         return folder.path().relativize(file).toString().replace('\\', '/');
-    }
-
-    private static Stream<String> names(Pattern pattern, String text) {
-        return pattern.matcher(text).results().map(match -> match.group(1));
-    }
-
-    private static boolean mentions(String text, String name) {
-        return Pattern.compile("\\b" + name + "\\b").matcher(text).find();
-    }
-
-    private static String withoutCarets(String text) {
-        return CARET.matcher(text + "\n").replaceAll("").stripTrailing() + "\n";
     }
 }
