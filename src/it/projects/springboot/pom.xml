@@ -14,7 +14,7 @@
   <groupId>org.example</groupId>
   <artifactId>springboot</artifactId>
   <version>1.0</version>
-  <description>Two Spring Boot applications: org.example has a listener whose tests share one context and one mock broker, and its fault sweep; com.example moves from JSON to Wirecord, and dev.example runs its settings with shared and unmigrated topics. In net.example, a consumer has a smaller copy of a Lombok event.</description>
+  <description>Two Spring Boot applications: org.example has a listener whose tests share one context and one mock broker, and its fault sweep; com.example moves from JSON to Wirecord, and dev.example runs its settings with shared and unmigrated topics. In net.example, a consumer has a smaller copy of a Lombok event, which the compiler checks against the schema in the jar of the project in orders/.</description>
 
   <dependencies>
     <dependency>
@@ -46,6 +46,12 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-json</artifactId>
       <version>@project.version@</version>
+    </dependency>
+    <dependency>
+      <groupId>net.example</groupId>
+      <artifactId>orders</artifactId>
+      <version>1.0</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -95,4 +101,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Never active. The invoker plugin substitutes versions only in the poms that it reaches from this one. -->
+      <id>interpolate-orders</id>
+      <modules>
+        <module>orders</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

@@ -25,8 +25,16 @@ assert event.replaceAll(/\s/, '').endsWith(blocks('java')[0].replaceAll(/\s/, ''
 assert blocks('properties') == ['read', 'fallback', 'dryrun', 'write', 'some']
         .collect { new File(basedir, "src/main/resources/billing-${it}.properties").text }
 
-// Chapter 4 shows the Lombok event of which a consumer has a smaller copy.
+// The producer's jar contains the schema that the consumer's copy names.
+new java.util.zip.ZipFile(new File(basedir, 'orders/target/orders-1.0.jar')).withCloseable {
+    assert it.getEntry('orders/OrderPlaced.json') != null
+}
+
+// Chapter 4 shows the Lombok event and the consumer's smaller copy.
 assert new File(basedir, 'target/surefire-reports/TEST-net.example.SmallerCopyTest.xml').text.contains('tests="2"')
 def events = new File(basedir, '../../../../site/guide/04-store-events.md').text
-def listing = events.split('## Use a class that you already have')[1].split('```java\n')[1].split('```')[0]
-assert new File(basedir, 'src/main/java/net/example/orders/OrderPlaced.java').text.endsWith(listing)
+def listing = { heading -> events.split("## ${heading}\n")[1].split('```java\n')[1].split('```')[0] }
+def original = new File(basedir, 'orders/src/main/java/net/example/orders/OrderPlaced.java').text
+assert original.endsWith(listing('Use a class that you already have'))
+def copy = new File(basedir, 'src/main/java/net/example/shipping/Order.java').text
+assert copy.endsWith(listing('Keep a copy in another service'))
