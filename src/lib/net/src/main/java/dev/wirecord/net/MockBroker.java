@@ -106,6 +106,9 @@ import java.util.concurrent.ExecutorService;
  *   <li>It has no {@code auto.leader.rebalance.enable}, and elects a leader as soon as unclean elections are enabled.
  *       Kafka checks both every five minutes.
  * </ul>
+ *
+ * <p>Followers respond to DescribeProducers, DescribeLogDirs, and ListOffsets with the replica id -2. In strict mode,
+ * acknowledgements fail after a share partition's leader has moved, until the consumer fetches from the new leader.
  */
 public final class MockBroker implements ScriptedBroker {
 
