@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 public interface EntityMapper {
 
     /** Returns the new name of a topic, group or transactional id, or null to drop it. A group id may be empty. */
-    @Nullable
-    String map(EntityType type, String name);
+    @Nullable String map(EntityType type, String name);
 
     /**
      * Returns whether to keep a topic that has only an id. In requests it is also asked about an id beside a name,

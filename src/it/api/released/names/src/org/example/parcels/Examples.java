@@ -26,7 +26,8 @@ public final class Examples {
         Map<String, ParcelEvent> values = new LinkedHashMap<>();
         values.put(
                 "sent-v1",
-                new ParcelEvent.Sent(ID, recipient, List.of("fragile", "gift"), ParcelEvent.Size.LARGE, 1200, TaggedFields.EMPTY));
+                new ParcelEvent.Sent(
+                        ID, recipient, List.of("fragile", "gift"), ParcelEvent.Size.LARGE, 1200, TaggedFields.EMPTY));
         values.put("nulls-v1", new ParcelEvent.Sent(null, new Recipient(), null, null, 0, TaggedFields.EMPTY));
         values.put("delivered-v1", new ParcelEvent.Delivered(ID, Instant.parse("2026-01-31T09:30:00.000000001Z")));
         // The earlier generation wrote this one, with a discount of 5.
@@ -36,6 +37,7 @@ public final class Examples {
     }
 
     private static TaggedFields tag(int tag, String hex) {
-        return TaggedFields.of(new TaggedField(tag, ByteBuffer.wrap(HexFormat.of().parseHex(hex))));
+        return TaggedFields.of(
+                new TaggedField(tag, ByteBuffer.wrap(HexFormat.of().parseHex(hex))));
     }
 }

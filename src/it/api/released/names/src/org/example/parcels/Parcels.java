@@ -24,7 +24,8 @@ public final class Parcels {
             Examples.byFileName().forEach((name, event) -> {
                 byte[] bytes = serde.serializer().serialize("parcels", event);
                 System.out.println(name + ": " + HexFormat.of().formatHex(bytes));
-                System.out.println("  read back: " + event.equals(serde.deserializer().deserialize("parcels", bytes)));
+                System.out.println(
+                        "  read back: " + event.equals(serde.deserializer().deserialize("parcels", bytes)));
             });
         }
 
@@ -42,10 +43,12 @@ public final class Parcels {
         });
         try (KafkaServer server = KafkaServer.service().filter(metadata).start()) {
             try (KafkaConnection client = KafkaConnection.open(server.address())) {
-                MetadataResponse response = client.send(new MetadataRequestBuilder().build()).join();
+                MetadataResponse response =
+                        client.send(new MetadataRequestBuilder().build()).join();
                 System.out.println("cluster " + response.clusterId() + ", controller " + response.controllerId());
                 response.brokers()
-                        .forEach(each -> System.out.println("broker " + each.nodeId() + " at " + each.host() + ":" + each.port()));
+                        .forEach(each -> System.out.println(
+                                "broker " + each.nodeId() + " at " + each.host() + ":" + each.port()));
             }
             System.out.println("closed gracefully: " + server.closeGracefully(Duration.ofSeconds(30)));
         }

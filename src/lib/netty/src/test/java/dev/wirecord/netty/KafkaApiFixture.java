@@ -1,6 +1,5 @@
 package dev.wirecord.netty;
 
-
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.frame.Frames;

@@ -64,8 +64,7 @@ final class ByTopic<V> {
     }
 
     /** Returns the entry for a record by its topic and headers, else the one for unmapped topics or null. */
-    @Nullable
-    V find(@Nullable String topic, @Nullable Headers headers) {
+    @Nullable V find(@Nullable String topic, @Nullable Headers headers) {
         if (mapped.isEmpty() || topic == null) {
             return unmapped;
         }
@@ -114,8 +113,7 @@ final class ByTopic<V> {
     }
 
     /** Returns the entry of the topic, else that of the topic that it is named after, else null. */
-    @Nullable
-    V entry(String topic) {
+    @Nullable V entry(String topic) {
         return (unmapped == null ? TopicNames.withoutSuffixes(topic) : TopicNames.withoutStandardSuffixes(topic))
                 .filter(mapped::containsKey)
                 .findFirst()
@@ -127,8 +125,7 @@ final class ByTopic<V> {
         return mapped;
     }
 
-    @Nullable
-    V unmapped() {
+    @Nullable V unmapped() {
         return unmapped;
     }
 

@@ -272,8 +272,7 @@ public final class FilterConnection implements AutoCloseable {
         return codecs;
     }
 
-    @Nullable
-    FilterExecutor executor() {
+    @Nullable FilterExecutor executor() {
         return executor;
     }
 

@@ -154,8 +154,7 @@ final class ProduceOrder {
         }
 
         /** Returns a stage to wait for before calling this method again, or null if {@link #admit} can decide. */
-        @Nullable
-        CompletionStage<Void> blocker() {
+        @Nullable CompletionStage<Void> blocker() {
             synchronized (ProduceOrder.this) {
                 for (Ticket earlier : undecided) {
                     if (mayShareAnyPartition(earlier.request.apiVersion())
