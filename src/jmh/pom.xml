@@ -205,6 +205,21 @@
               <sourceRoot>${project.build.directory}/generated-sources/wide</sourceRoot>
             </configuration>
           </execution>
+          <execution>
+            <id>events</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>src/main/generator/EventSources.java</argument>
+                <argument>${project.build.directory}/generated-sources/wide</argument>
+              </arguments>
+              <sourceRoot>${project.build.directory}/generated-sources/wide</sourceRoot>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

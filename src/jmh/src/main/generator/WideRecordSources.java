@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** Writes the records of the WideRecords, NullableEvents, EventsByName and SealedEvents benchmarks into the source directory that is its only argument. */
+/** Writes the records of the WideRecords and SealedEvents benchmarks into the source directory that is its only argument. */
 public final class WideRecordSources {
 
     /** A component type, and an expression for a random value other than the default, which would not be written. */
@@ -31,53 +31,6 @@ public final class WideRecordSources {
 
                 public static Wide%1$s random(Draw draw) {
                     return new Wide%1$s(%3$s);
-                }
-            }
-            """;
-
-    /** The components of a sparse event. Half of them are strings, as in a row of a database. */
-    private static final List<Component> SPARSE_CYCLE = List.of(
-            new Component("String", "events.orderId()"),
-            new Component("Long", "(long) events.below(10_000_000)"),
-            new Component("String", "\"note \" + events.below(1_000)"),
-            new Component("java.time.Instant", "events.time()"),
-            new Component("String", "\"c\" + events.below(100)"),
-            new Component("Integer", "events.below(1_000)"),
-            new Component("String", "\"user\" + events.below(100_000) + \"@example.com\""),
-            new Component("Boolean", "events.below(2) == 0"),
-            new Component("String", "\"+1555\" + events.below(10_000_000)"),
-            new Component("java.math.BigDecimal", "events.amount(100_000)"));
-
-    private static final int SPARSE_WIDTH = 60;
-
-    private static final String SPARSE_TEMPLATE = """
-            package dev.wirecord.jmh.wide;
-
-            import dev.wirecord.annotation.KafkaEvent;
-            import dev.wirecord.jmh.value.Events;
-
-            @KafkaEvent(byName = %4$s)
-            public record %3$s(
-                    %1$s) {
-
-                public static %3$s random(Events events) {
-                    return new %3$s(%2$s);
-                }
-            }
-            """;
-
-    private static final String PROTOBUF_TEMPLATE = """
-            package dev.wirecord.jmh.wide;
-
-            import dev.wirecord.jmh.value.Proto;
-
-            public final class SparseProtobuf {
-                private SparseProtobuf() {}
-
-                public static Proto.SparseEvent of(SparseEvent event) {
-                    Proto.SparseEvent.Builder builder = Proto.SparseEvent.newBuilder();
-                    %s
-                    return builder.build();
                 }
             }
             """;
@@ -114,36 +67,9 @@ public final class WideRecordSources {
         for (int width : List.of(50, 70, 150)) {
             Files.writeString(directory.resolve("Wide" + width + ".java"), source(width));
         }
-        Files.writeString(directory.resolve("SparseEvent.java"), sparseSource("SparseEvent", false));
-        Files.writeString(directory.resolve("NamedSparseEvent.java"), sparseSource("NamedSparseEvent", true));
-        Files.writeString(directory.resolve("SparseProtobuf.java"), protobufSource());
         for (int cases : List.of(5, 50)) {
             Files.writeString(directory.resolve("Sealed" + cases + ".java"), sealedSource(cases));
         }
-    }
-
-    private static String sparseSource(String name, boolean isByName) {
-        StringJoiner components = new StringJoiner(",\n        ");
-        StringJoiner values = new StringJoiner(", ");
-        for (int i = 0; i < SPARSE_WIDTH; i++) {
-            Component component = SPARSE_CYCLE.get(i % SPARSE_CYCLE.size());
-            components.add(component.type() + " field" + i);
-            values.add("events.sparse(" + component.value() + ")");
-        }
-        return SPARSE_TEMPLATE.formatted(components, values, name, isByName);
-    }
-
-    private static String protobufSource() {
-        StringJoiner setters = new StringJoiner("\n        ");
-        for (int i = 0; i < SPARSE_WIDTH; i++) {
-            String value = switch (SPARSE_CYCLE.get(i % SPARSE_CYCLE.size()).type()) {
-                case "java.time.Instant" -> "event.field%1$s().toEpochMilli()";
-                case "java.math.BigDecimal" -> "event.field%1$s().unscaledValue().longValueExact()";
-                default -> "event.field%1$s()";
-            };
-            setters.add(("if (event.field%1$s() != null) builder.setField%1$s(" + value + ");").formatted(i));
-        }
-        return PROTOBUF_TEMPLATE.formatted(setters);
     }
 
     private static String sealedSource(int cases) {

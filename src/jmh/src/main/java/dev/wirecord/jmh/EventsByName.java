@@ -2,9 +2,13 @@ package dev.wirecord.jmh;
 
 import dev.wirecord.jmh.value.EventShape;
 import dev.wirecord.jmh.value.Format;
+import dev.wirecord.jmh.value.ForyFormats;
+import dev.wirecord.jmh.value.ProtobufFormats;
+import dev.wirecord.jmh.value.WirecordFormats;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -19,23 +23,40 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Fork(jvmArgsPrepend = TopicValues.FORY_JVM_OPTION)
 @Warmup(iterations = 60)
 public class EventsByName {
 
     /** The formats that are compared with. */
     public enum Baseline {
+        /** The record by position, for both declarations. */
         POSITION,
         PROTOBUF,
-        JACKSON
+        FORY,
+        JACKSON;
+
+        /** Runs the library on every shape of {@link TopicValues}. Jackson has no format for those. */
+        void warmUp(int rounds) {
+            Format.warmUp(
+                    switch (this) {
+                        case PROTOBUF -> ProtobufFormats::of;
+                        case FORY -> ForyFormats.COMPATIBLE::of;
+                        case POSITION, JACKSON -> WirecordFormats.SERDE::of;
+                    },
+                    rounds);
+        }
     }
 
     @Param
     public EventShape shape;
 
     @Param
+    public EventShape.Declaration declaration;
+
+    @Param
     public Baseline baseline;
 
-    /** How often Wirecord or Protobuf serializes and deserializes every shape of {@link TopicValues} first. */
+    /** How often the library serializes and deserializes every shape of {@link TopicValues} first. */
     @Param("2000")
     public int profile;
 
@@ -44,13 +65,14 @@ public class EventsByName {
     @Setup(Level.Trial)
     public void setUp(BenchmarkParams params) {
         boolean isOurs = params.getBenchmark().endsWith("Ours");
-        Format.warmUp(TopicValues.library(!isOurs && baseline == Baseline.PROTOBUF ? "Protobuf" : "Ours"), profile);
+        (isOurs ? Baseline.POSITION : baseline).warmUp(profile);
         format = isOurs
-                ? shape.byName()
+                ? shape.byName(declaration)
                 : switch (baseline) {
                     case POSITION -> shape.serde();
                     case PROTOBUF -> shape.protobuf();
-                    case JACKSON -> shape.jackson();
+                    case FORY -> shape.fory(declaration);
+                    case JACKSON -> shape.jackson(declaration);
                 };
     }
 

@@ -39,7 +39,7 @@ public class NullableEvents {
         String side = TopicValues.side(params);
         boolean isFory = side.equals("Fory");
         Format.warmUp(isFory ? ForyFormats.COMPATIBLE::of : TopicValues.library(side), profile);
-        format = isFory ? shape.fory() : shape.serde();
+        format = isFory ? shape.fory(EventShape.Declaration.RECORD) : shape.serde();
     }
 
     @Benchmark

@@ -1,5 +1,10 @@
 package dev.wirecord.jmh.value;
 
+import dev.wirecord.jmh.wide.ChargeBean;
+import dev.wirecord.jmh.wide.InvoiceBean;
+import dev.wirecord.jmh.wide.LevyBean;
+import dev.wirecord.jmh.wide.PartyBean;
+import dev.wirecord.jmh.wide.SparseBean;
 import dev.wirecord.jmh.wide.SparseEvent;
 import java.util.List;
 import java.util.function.Function;
@@ -24,15 +29,7 @@ public enum ForyFormats {
     private final ThreadSafeFory fory;
 
     ForyFormats(boolean isCompatible) {
-        fory = Fory.builder()
-                .withLanguage(Language.JAVA)
-                .withCompatible(isCompatible)
-                .withRefTracking(false)
-                .requireClassRegistration(true)
-                .withCodegen(true)
-                // The first round trip then generates the serializers, before anything is measured.
-                .withAsyncCompilation(false)
-                .buildThreadLocalFory();
+        fory = create(isCompatible);
         for (Class<?> type : List.of(
                 Tick.class,
                 Click.class,
@@ -45,10 +42,27 @@ public enum ForyFormats {
                 ParcelScanned.class,
                 CustomerUpdated.class,
                 InvoiceIssued.class,
-                SparseEvent.class)) {
+                SparseEvent.class,
+                InvoiceBean.class,
+                PartyBean.class,
+                ChargeBean.class,
+                LevyBean.class,
+                SparseBean.class)) {
             fory.register(type);
             Stream.of(type.getDeclaredClasses()).forEach(fory::register);
         }
+    }
+
+    private static ThreadSafeFory create(boolean isCompatible) {
+        return Fory.builder()
+                .withLanguage(Language.JAVA)
+                .withCompatible(isCompatible)
+                .withRefTracking(false)
+                .requireClassRegistration(true)
+                .withCodegen(true)
+                // The first round trip then generates the serializers, before anything is measured.
+                .withAsyncCompilation(false)
+                .buildThreadLocalFory();
     }
 
     /** Returns the format for a shape. */
@@ -57,9 +71,24 @@ public enum ForyFormats {
     }
 
     <T> Format<T> of(Supplier<?> values, Class<T> type) {
-        InPlaceDeserializer<T> deserializer = (bytes, offset, length) -> length == bytes.length
+        return new Format<>(
+                values, type, (topic, value) -> fory.serialize(value), deserializer(fory, type), Function.identity());
+    }
+
+    /** Returns the compatible mode with a reader that has registered another class under the writer's id. */
+    static <T, C> Format<T> ofCopy(Supplier<?> values, Class<T> type, Class<C> copy, Function<T, C> expected) {
+        int id = 1000;
+        ThreadSafeFory writer = create(/* isCompatible= */ true);
+        writer.register(type, id);
+        ThreadSafeFory reader = create(/* isCompatible= */ true);
+        reader.register(copy, id);
+        return new Format<>(
+                values, type, (topic, value) -> writer.serialize(value), deserializer(reader, copy), expected);
+    }
+
+    private static <T> InPlaceDeserializer<T> deserializer(ThreadSafeFory fory, Class<T> type) {
+        return (bytes, offset, length) -> length == bytes.length
                 ? fory.deserialize(bytes, type)
                 : fory.deserialize(MemoryBuffer.fromByteArray(bytes, offset, length), type);
-        return new Format<>(values, type, (topic, value) -> fory.serialize(value), deserializer, Function.identity());
     }
 }

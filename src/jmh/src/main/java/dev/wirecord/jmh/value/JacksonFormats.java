@@ -1,6 +1,7 @@
 package dev.wirecord.jmh.value;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -22,14 +23,26 @@ final class JacksonFormats {
 
     private JacksonFormats() {}
 
-    static <T> Format<T> of(Supplier<T> values, Class<T> type) {
-        ObjectReader reader = MAPPER.readerFor(type);
+    static <T> Format<T> of(Supplier<?> values, Class<T> type) {
+        return of(values, type, MAPPER.readerFor(type), Function.identity());
+    }
+
+    /** Returns a format whose reader has a class with some of the writer's properties. */
+    static <T, C> Format<T> ofCopy(Supplier<?> values, Class<T> type, Class<C> copy, Function<T, C> expected) {
+        return of(
+                values,
+                type,
+                MAPPER.readerFor(copy).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES),
+                expected);
+    }
+
+    private static <T> Format<T> of(Supplier<?> values, Class<T> type, ObjectReader reader, Function<T, ?> expected) {
         return new Format<>(
                 values,
                 type,
                 (topic, value) -> write(value),
                 (InPlaceDeserializer<Object>) (bytes, offset, length) -> read(reader, bytes, offset, length),
-                Function.identity());
+                expected);
     }
 
     static byte[] write(Object value) {

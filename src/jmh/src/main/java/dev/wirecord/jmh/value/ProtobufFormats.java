@@ -34,12 +34,22 @@ public final class ProtobufFormats {
 
     static <T, M extends MessageLite> Format<T> of(
             Supplier<?> values, Class<T> type, Function<T, M> build, Parser<M> parser) {
+        return of(values, type, build, parser, build);
+    }
+
+    /** Returns a format whose reader may have another message than the writer. */
+    static <T, M extends MessageLite> Format<T> of(
+            Supplier<?> values,
+            Class<T> type,
+            Function<T, ? extends MessageLite> build,
+            Parser<M> parser,
+            Function<T, M> expected) {
         return new Format<>(
                 values,
                 type,
                 (topic, value) -> build.apply(value).toByteArray(),
                 (InPlaceDeserializer<M>) (bytes, offset, length) -> parse(parser, bytes, offset, length),
-                build);
+                expected);
     }
 
     private static <M> M parse(Parser<M> parser, byte[] bytes, int offset, int length) {
