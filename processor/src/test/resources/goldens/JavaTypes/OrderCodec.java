@@ -142,15 +142,14 @@ public final class OrderCodec extends MessageCodec<Order> {
             at = out.putCompactNullableString(at, wireNote);
         }
 
-        boolean hasPayment = wirePayment != null;
-        at = out.putUnsignedVarint(at, hasPayment ? 1 : 0);
-        if (hasPayment) {
-            int start = at = out.beginTaggedField(at, 1);
+        long section = out.beginTagSection(at++);
+        if (wirePayment != null) {
+            int start = at = out.beginTaggedField(at, /* tag= */ 1);
             at = out.putTaggedStructMarker(at, true);
             at = writePaymentVersions0To1(out, at, wirePayment);
             at = out.endTaggedField(start, at);
         }
-        return at;
+        return out.endTagSection(section, at, /* unknownFields= */ 0);
     }
 
     /**
@@ -203,13 +202,15 @@ public final class OrderCodec extends MessageCodec<Order> {
         if (code < 0) {
             throw CASES_PAYMENT.noCode(value);
         }
-        int start = out.beginTaggedField(out.putUnsignedVarint(at, 1), code);
+        long section = out.beginTagSection(at++);
+        int start = out.beginTaggedField(at, code);
         at = out.putTaggedStructMarker(start, true);
         at = switch (code) {
             case 0 -> writeCardVersions0To1(out, at, (Order.Card) value);
             default -> writeCashVersions0To1(out, at, (Order.Cash) value);
         };
-        return out.endTaggedField(start, at);
+        at = out.endTaggedField(start, at);
+        return out.endTagSection(section, at, /* unknownFields= */ 0);
     }
 
     private static Order.Cash readCashVersions0To1(Input in) {

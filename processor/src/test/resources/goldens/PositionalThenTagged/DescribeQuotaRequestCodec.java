@@ -111,20 +111,18 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
             at = ArrayWriter.putCompactStringList(out, at, message.hosts());
         }
 
-        boolean hasRackId = !"".equals(message.rackId());
-        boolean hasHosts = version >= 3 && message.hosts() != null;
-        at = out.putUnsignedVarint(at, (hasRackId ? 1 : 0) + (hasHosts ? 1 : 0));
-        if (hasRackId) {
-            int start = at = out.beginTaggedField(at, 0);
+        long section = out.beginTagSection(at++);
+        if (!"".equals(message.rackId())) {
+            int start = at = out.beginTaggedField(at, /* tag= */ 0);
             at = out.putCompactString(at, message.rackId());
             at = out.endTaggedField(start, at);
         }
-        if (hasHosts) {
-            int start = at = out.beginTaggedField(at, 1);
+        if (version >= 3 && message.hosts() != null) {
+            int start = at = out.beginTaggedField(at, /* tag= */ 1);
             at = ArrayWriter.putCompactStringList(out, at, message.hosts());
             at = out.endTaggedField(start, at);
         }
-        return at;
+        return out.endTagSection(section, at, /* unknownFields= */ 0);
     }
 
     /**

@@ -2,6 +2,7 @@ package org.example.taggedfields;
 
 import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.codec.TaggedWrites;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.ArrayReader;
@@ -132,63 +133,48 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         requireRepresentable(out, message, version);
         at = out.putInt16(at, message.errorCode());
 
-        boolean hasMessage = message.message() != null;
-        boolean hasExceeded = message.exceeded();
-        boolean hasLimit = message.limit() != -1L;
-        boolean hasTopics = message.topics() == null || !message.topics().isEmpty();
-        boolean hasLeader = message.leader() != null;
-        boolean hasOrigin = !isDefaultBroker(message.origin());
-        boolean hasHistory = message.history() == null || message.history().length != 0;
-        boolean hasId = !Uuids.ZERO.equals(message.id());
-        boolean hasLate = version >= 2 && !"".equals(message.late());
-        at = out.putUnsignedVarint(at, (hasMessage ? 1 : 0) + (hasExceeded ? 1 : 0)
-                + (hasLimit ? 1 : 0) + (hasTopics ? 1 : 0) + (hasLeader ? 1 : 0)
-                + (hasOrigin ? 1 : 0) + (hasHistory ? 1 : 0) + (hasId ? 1 : 0) + (hasLate ? 1 : 0));
-        if (hasMessage) {
-            int start = at = out.beginTaggedField(at, 0);
-            at = out.putCompactNullableString(at, message.message());
-            at = out.endTaggedField(start, at);
-        }
-        if (hasExceeded) {
-            at = out.putTag(at, 1, 1);
+        long section = out.beginTagSection(at++);
+        at = TaggedWrites.putString(out, at, /* tag= */ 0, message.message());
+        if (message.exceeded()) {
+            at = out.putTag(at, /* tag= */ 1, /* size= */ 1);
             at = out.putBoolean(at, message.exceeded());
         }
-        if (hasLimit) {
-            at = out.putTag(at, 2, 8);
+        if (message.limit() != -1L) {
+            at = out.putTag(at, /* tag= */ 2, /* size= */ 8);
             at = out.putInt64(at, message.limit());
         }
-        if (hasTopics) {
-            int start = at = out.beginTaggedField(at, 3);
+        if (message.topics() == null || !message.topics().isEmpty()) {
+            int start = at = out.beginTaggedField(at, /* tag= */ 3);
             at = ArrayWriter.putCompactStringList(out, at, message.topics());
             at = out.endTaggedField(start, at);
         }
-        if (hasLeader) {
-            int start = at = out.beginTaggedField(at, 4);
+        if (message.leader() != null) {
+            int start = at = out.beginTaggedField(at, /* tag= */ 4);
             at = out.putTaggedStructMarker(at, true);
             at = writeBrokerVersions1To2(out, at, message.leader());
             at = out.endTaggedField(start, at);
         }
-        if (hasOrigin) {
-            int start = at = out.beginTaggedField(at, 5);
+        if (!isDefaultBroker(message.origin())) {
+            int start = at = out.beginTaggedField(at, /* tag= */ 5);
             at = writeBrokerVersions1To2(out, at, message.origin());
             at = out.endTaggedField(start, at);
         }
-        if (hasHistory) {
-            int start = at = out.beginTaggedField(at, 6);
+        if (message.history() == null || message.history().length != 0) {
+            int start = at = out.beginTaggedField(at, /* tag= */ 6);
             at = out.putCompactLength(at, ArrayWriter.length(message.history()));
             at = ArrayWriter.putInt32Array(out, at, message.history());
             at = out.endTaggedField(start, at);
         }
-        if (hasId) {
-            at = out.putTag(at, 7, 16);
+        if (!Uuids.ZERO.equals(message.id())) {
+            at = out.putTag(at, /* tag= */ 7, /* size= */ 16);
             at = out.putUuid(at, message.id());
         }
-        if (hasLate) {
-            int start = at = out.beginTaggedField(at, 8);
+        if (version >= 2 && !"".equals(message.late())) {
+            int start = at = out.beginTaggedField(at, /* tag= */ 8);
             at = out.putCompactString(at, message.late());
             at = out.endTaggedField(start, at);
         }
-        return at;
+        return out.endTagSection(section, at, /* unknownFields= */ 0);
     }
 
     /**
@@ -258,14 +244,13 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         requireBrokerRepresentable(out, broker);
         at = out.putInt32(at, broker.id());
 
-        boolean hasRack = !"".equals(broker.rack());
-        at = out.putUnsignedVarint(at, hasRack ? 1 : 0);
-        if (hasRack) {
-            int start = at = out.beginTaggedField(at, 0);
+        long section = out.beginTagSection(at++);
+        if (!"".equals(broker.rack())) {
+            int start = at = out.beginTaggedField(at, /* tag= */ 0);
             at = out.putCompactString(at, broker.rack());
             at = out.endTaggedField(start, at);
         }
-        return at;
+        return out.endTagSection(section, at, /* unknownFields= */ 0);
     }
 
     /**

@@ -98,14 +98,13 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         requireRepresentable(message, version);
         at = writeEntryArrayVersion1(out, at, message.entries(), version);
 
-        boolean hasDeadline = message.deadline() != 9223372036854775807L;
-        at = out.putUnsignedVarint(at, (hasDeadline ? 1 : 0)
-                + emptyIfNull(message.unknown()).size());
-        if (hasDeadline) {
-            at = out.putTag(at, 0, 8);
+        long section = out.beginTagSection(at++);
+        if (message.deadline() != 9223372036854775807L) {
+            at = out.putTag(at, /* tag= */ 0, /* size= */ 8);
             at = out.putInt64(at, message.deadline());
         }
-        return emptyIfNull(message.unknown()).put(out, at, 1);
+        at = emptyIfNull(message.unknown()).put(out, at, /* knownTags= */ 1);
+        return out.endTagSection(section, at, /* unknownFields= */ emptyIfNull(message.unknown()).size());
     }
 
     /**

@@ -193,6 +193,24 @@ public final class EnumCodec<E extends Enum<E>> {
         return index >= 0 ? names.putByIndex(out, at, index) : out.putCompactString(at, toName(value));
     }
 
+    /** Writes a constant as a tagged field, or nothing for null, and returns the index after it. */
+    public int putTagged(Output out, int at, int tag, @Nullable E value) {
+        if (value == null) {
+            return at;
+        }
+        int start = out.beginTaggedField(at, tag);
+        return out.endTaggedField(start, put(out, start, value));
+    }
+
+    /** Writes a constant or an unknown name as a tagged field, or nothing for null, and returns the index after it. */
+    public int putTagged(Output out, int at, int tag, @Nullable OpenEnum<E> value) {
+        if (value == null) {
+            return at;
+        }
+        int start = out.beginTaggedField(at, tag);
+        return out.endTaggedField(start, put(out, start, value));
+    }
+
     /** Returns the name of a constant, and rejects one that this codec could not read. */
     public String toName(E value) {
         int index = indexOf(value);

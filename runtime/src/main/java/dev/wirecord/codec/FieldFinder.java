@@ -205,13 +205,13 @@ final class FieldFinder {
         if (written.isOver()) {
             return begin(new Step(Place.TAGGED_FIELDS, null, false));
         }
-        int count = written.nextUnsignedVarint();
+        int count = written.nextPrefix(/* ifOpen= */ Integer.MAX_VALUE);
         for (int i = 0; i < count; i++) {
             if (written.isOver()) {
                 return begin(new Step(Place.TAGGED_FIELDS, null, false));
             }
             int tag = written.nextUnsignedVarint();
-            int size = written.nextSize();
+            int size = written.nextPrefix(/* ifOpen= */ 0);
             FieldSchema known = known(struct, tag);
             if (known == null) {
                 skipData(size, false);

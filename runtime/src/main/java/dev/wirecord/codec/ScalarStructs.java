@@ -237,10 +237,15 @@ public final class ScalarStructs {
         if (length > Long.BYTES || at + length < Long.BYTES || !isValidScale(scale)) {
             return readAnyDecimal(in, scale, length);
         }
+        return end(in, BigDecimal.valueOf(getUnscaled(in, in.take(length) + length, length), scale));
+    }
+
+    /** Returns the number of up to eight bytes that ends at index {@code end}, which must be at least eight. */
+    static long getUnscaled(Input in, int end, int length) {
         // The eight bytes that end with the number, so that no branch depends on its length.
-        long last = in.getInt64(in.take(length) + length - Long.BYTES);
+        long last = in.getInt64(end - Long.BYTES);
         int unused = Long.SIZE - Byte.SIZE * length;
-        return end(in, BigDecimal.valueOf(length == 0 ? 0 : last << unused >> unused, scale));
+        return length == 0 ? 0 : last << unused >> unused;
     }
 
     private BigDecimal readAnyDecimal(Input in, int scale, int length) {
@@ -255,12 +260,19 @@ public final class ScalarStructs {
     /** Writes a decimal. */
     public int putBigDecimal(Output out, int at, BigDecimal value) {
         ConversionException.requireElement(value);
-        int scale = value.scale();
+        return isSmallDecimal(out, value)
+                ? putSmallDecimal(out, at, value.scale(), Conversions.toUnscaledLong(value))
+                : putAnyDecimal(out, at, value);
+    }
+
+    /** Returns whether {@link #putSmallDecimal} may write the value. */
+    static boolean isSmallDecimal(Output out, BigDecimal value) {
         // After a failure, the last written byte identifies the field, so the padding must not be written.
-        if (value.precision() > Conversions.MAX_LONG_DIGITS || !isValidScale(scale) || out.looksForNulls()) {
-            return putAnyDecimal(out, at, value);
-        }
-        long number = Conversions.toUnscaledLong(value);
+        return value.precision() <= Conversions.MAX_LONG_DIGITS && isValidScale(value.scale()) && !out.looksForNulls();
+    }
+
+    /** Writes a decimal whose unscaled number is a long, and may overwrite a few bytes after it. */
+    int putSmallDecimal(Output out, int at, int scale, long number) {
         int length = Conversions.sizeOf(number);
         out.requireRoom(at, 2 * Integer.BYTES + Long.BYTES + 1);
         int next = out.setInt32(at, scale);
@@ -280,7 +292,7 @@ public final class ScalarStructs {
         return flexible ? out.putNoTaggedFields(out.putCompactBytes(next, unscaled)) : out.putBytes(next, unscaled);
     }
 
-    private static boolean isValidScale(int scale) {
+    static boolean isValidScale(int scale) {
         return scale >= -ValueLimits.MAX_SCALE && scale <= ValueLimits.MAX_SCALE;
     }
 
@@ -299,6 +311,10 @@ public final class ScalarStructs {
         long seconds = in.readInt64();
         int nanos = in.readInt32();
         skipTagSection(in);
+        return toInstant(seconds, nanos);
+    }
+
+    static Instant toInstant(long seconds, int nanos) {
         try {
             return TimeConversions.toInstant(seconds, nanos);
         } catch (RuntimeException e) {

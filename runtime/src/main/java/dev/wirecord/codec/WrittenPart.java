@@ -76,12 +76,12 @@ final class WrittenPart {
         return at < bytes.length ? bytes[at++] & 0xff : 0;
     }
 
-    /** The size of a tagged field; 0 for one that has not ended, whose size was left for later. */
-    int nextSize() {
+    /** Returns the size of a tagged field or the count of a tag section, which are written last, or else {@code ifOpen}. */
+    int nextPrefix(int ifOpen) {
         boolean isLeft = isOver() || bytes[at] != others[at];
         if (isLeft) {
             at++;
-            return 0;
+            return ifOpen;
         }
         return nextUnsignedVarint();
     }

@@ -56,6 +56,9 @@ public abstract sealed class Output permits ByteWriter {
     private long minEnd;
     private int lastEmptyArrayAt;
 
+    // Counts the tagged fields of all open sections. Only differences are used, so a failed write needs no reset.
+    private int taggedFields;
+
     Output(int capacity) {
         this(capacity, null, Integer.MAX_VALUE);
     }
@@ -505,6 +508,30 @@ public abstract sealed class Output permits ByteWriter {
     }
 
     /**
+     * Begins a tag section, and reserves the byte at {@code at} for its number of fields. {@link #beginTaggedField} and
+     * {@link #putTag} count the fields, so every section between this call and its end must be begun here too.
+     *
+     * @return the value to pass to {@link #endTagSection}, which is not an index
+     */
+    public final long beginTagSection(int at) {
+        requireRoom(at, 1);
+        return (long) taggedFields << Integer.SIZE | (at + 1);
+    }
+
+    /**
+     * Ends a tag section, whose last field ends at {@code at}, by writing its number of fields.
+     *
+     * @param section what {@link #beginTagSection} returned
+     * @param unknownFields the number of fields that {@code TaggedFields} has written, which are not counted
+     */
+    public final int endTagSection(long section, int at, int unknownFields) {
+        int outerFields = (int) (section >> Integer.SIZE);
+        int count = taggedFields - outerFields + unknownFields;
+        taggedFields = outerFields;
+        return putPrefix((int) section, at, count);
+    }
+
+    /**
      * Begins a tagged field: its tag and room for its size.
      *
      * @return the place of the field's value, which {@link #endTaggedField} wants to know, too
@@ -514,6 +541,7 @@ public abstract sealed class Output permits ByteWriter {
         if (tag >= 0x80) {
             return putTag(at, tag, 0);
         }
+        taggedFields++;
         requireRoom(at, 2);
         return setInt8(at, (byte) tag) + 1;
     }
@@ -525,6 +553,7 @@ public abstract sealed class Output permits ByteWriter {
      * @param size from 0 to 127
      */
     public final int putTag(int at, int tag, int size) {
+        taggedFields++;
         if (tag >>> 7 == 0) {
             return putInt16(at, (short) (tag << 8 | size));
         }
@@ -549,21 +578,26 @@ public abstract sealed class Output permits ByteWriter {
         if (payloads != null) {
             size += payloads.bytesFrom(start);
         }
-        if (size >= 0x80) {
-            return insertSize(start, at, size);
+        return putPrefix(start, at, size);
+    }
+
+    /** Writes a varint into the byte before {@code start}, and shifts the bytes up to {@code at} if it needs more. */
+    private int putPrefix(int start, int at, int value) {
+        if (value >= 0x80) {
+            return insertPrefix(start, at, value);
         }
-        buffer[start - 1] = (byte) size;
+        buffer[start - 1] = (byte) value;
         return at;
     }
 
-    private int insertSize(int start, int at, int size) {
-        int shift = Varints.sizeOf(size) - 1;
+    private int insertPrefix(int start, int at, int value) {
+        int shift = Varints.sizeOf(value) - 1;
         requireRoom(at, shift);
         System.arraycopy(buffer, start, buffer, start + shift, at - start);
         if (payloads != null) {
             payloads.shift(start, shift);
         }
-        putUnsignedVarint(start - 1, size);
+        putUnsignedVarint(start - 1, value);
         return at + shift;
     }
 

@@ -5,6 +5,7 @@ import static dev.wirecord.Hex.hex;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import java.util.Arrays;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,19 @@ class TaggedFieldSizeTest {
         assertHex("11 ac02" + uvarint, Arrays.copyOf(written, payloadAt));
         assertArrayEquals(payload, Arrays.copyOfRange(written, payloadAt, payloadAt + size));
         assertHex("22", Arrays.copyOfRange(written, payloadAt + size, written.length));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 01", "126, 7f", "127, 8001", "16383, 808001"})
+    void theCountStandsBeforeTheSectionHoweverLargeItIs(int unknownFields, String uvarint) {
+        byte[] payload = pattern(100);
+        ByteWriter out = ByteWriter.gathering(payload.length);
+        int at = out.begin(64);
+        long section = out.beginTagSection(at++);
+        at = out.putPayload(out.putTag(at, 5, payload.length), payload, 0, payload.length);
+        out.end(out.endTagSection(section, at, unknownFields));
+
+        assertHex(uvarint + "05 64" + HexFormat.of().formatHex(payload), out.toByteArray());
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.wirecord.processor.emit;
 
 import dev.wirecord.codec.MessageCodec;
-import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
@@ -17,7 +16,8 @@ import java.util.stream.Stream;
 final class MethodNames {
 
     // What the variable of a struct shares a method with.
-    private static final Set<String> TAKEN = Set.of("in", "out", "version", "at", "start", "array", "elements", "i");
+    private static final Set<String> TAKEN =
+            Set.of("in", "out", "version", "at", "start", "section", "array", "elements", "i");
 
     private final MessageModel message;
     private final Map<StructModel, String> arrayParts = new HashMap<>();
@@ -79,17 +79,8 @@ final class MethodNames {
         if (isMessage(struct)) {
             return "message";
         }
-        List<String> taken = Stream.concat(
-                        TAKEN.stream(), struct.fields().stream().map(MethodNames::flag))
-                .toList();
-        return new UniqueNames(taken, "Value")
+        return new UniqueNames(TAKEN, "Value")
                 .claim(uncapitalised(struct.schema().name()));
-    }
-
-    /** The variable that says whether a tagged field is written. */
-    static String flag(FieldModel field) {
-        // Unlike components, the names of fields differ in more than the case of their first letter.
-        return "has" + capitalised(field.schema().name());
     }
 
     /** The method that returns a value of the struct with all defaults. */

@@ -35,6 +35,11 @@ final class ScalarStructCalls {
         return CodeBlock.of("$L(out, at, $L)", method("put", nullable), value);
     }
 
+    /** Returns the call that writes a whole tagged field, or nothing for null. */
+    CodeBlock putField(CodeBlock tag, CodeBlock value) {
+        return CodeBlock.of("$T.put$L(out, at, $L, $L)", RuntimeNames.TAGGED_WRITES, typeName(), tag, value);
+    }
+
     private CodeBlock method(String verb, boolean nullable) {
         return CodeBlock.of(
                 "$T.$L.$L$L$L", RuntimeNames.SCALAR_STRUCTS, encoding, verb, nullable ? "Nullable" : "", typeName());

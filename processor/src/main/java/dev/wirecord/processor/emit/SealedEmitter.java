@@ -86,7 +86,8 @@ final class SealedEmitter {
         }
         body.statement("throw $L.noCode(value)", table);
         body.end();
-        body.statement("int start = out.beginTaggedField(out.putUnsignedVarint(at, 1), code)");
+        body.statement(TaggedWriteEmitter.BEGIN_SECTION);
+        body.statement("int start = out.beginTaggedField(at, code)");
         body.statement("at = out.putTaggedStructMarker(start, true)");
         body.add(assignByCode(
                 "at",
@@ -95,7 +96,8 @@ final class SealedEmitter {
                         "out",
                         "at",
                         CodeBlock.of("($T) value", field.struct().className()))));
-        body.statement("return out.endTaggedField(start, at)");
+        body.statement("at = out.endTaggedField(start, at)");
+        body.statement("return $L", TaggedWriteEmitter.endSection(0));
         return body.toMethod(
                 names.write(struct, span),
                 TypeName.INT,

@@ -2,32 +2,36 @@ package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.processor.conversion.StructOptional;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
+import dev.wirecord.processor.model.VersionSpan;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 
 /**
- * Emits the code that writes a struct's tag section (KIP-482): the number of fields, then the known ones that do not hold
- * their default in the order of their tags, then the unknown ones.
+ * Emits the code that writes a struct's tag section (KIP-482): the known fields that do not hold their default
+ * and the unknown ones, in the order of their tags. The runtime counts them, and writes their number last.
  */
 final class TaggedWriteEmitter {
+
+    /** The statement that begins a tag section. */
+    static final String BEGIN_SECTION = "long section = out.beginTagSection(at++)";
 
     private final ValueWrites values;
     private final Accessors accessors;
     private final StructModel struct;
+    private final List<Integer> versions;
     private final String variable;
 
-    TaggedWriteEmitter(ValueWrites values, Accessors accessors, StructModel struct, String variable) {
+    TaggedWriteEmitter(ValueWrites values, Accessors accessors, StructModel struct, VersionSpan span, String variable) {
         this.values = values;
         this.accessors = accessors;
         this.struct = struct;
+        this.versions = span.versionsOf(struct);
         this.variable = variable;
     }
 
@@ -37,29 +41,18 @@ final class TaggedWriteEmitter {
      * @return the call that puts the last part of the section, or the place where it ends
      */
     CodeBlock emit(MethodBody body, FixedWriteRun run) {
-        List<FieldModel> known = TaggedReadEmitter.taggedFields(struct);
         if (struct.schema().tagCount() == 0 && struct.keepsTaggedFields()) {
             return run.endWithTaggedFields(body);
         }
         run.end(body);
+        List<FieldModel> known = TaggedReadEmitter.taggedFields(struct).stream()
+                .filter(field -> versions.stream().anyMatch(field.schema()::isTagged))
+                .toList();
         if (known.isEmpty() && !struct.keepsTaggedFields()) {
             return CodeBlock.of("out.putNoTaggedFields(at)");
         }
         body.add(CodeBlock.of("\n"));
-        List<CodeBlock> counted = new ArrayList<>();
-        body.forEach(known, field -> {
-            for (CodeBlock isWritten : presence(field, body).conditions()) {
-                counted.add(CodeBlock.of("$N ? 1 : 0", MethodNames.flag(field)));
-                body.statement("$L = $L", body.variable(TypeName.BOOLEAN, MethodNames.flag(field)), isWritten);
-            }
-        });
-        if (struct.keepsTaggedFields()) {
-            counted.add(CodeBlock.of("$L.size()", unknown()));
-        }
-        if (counted.isEmpty()) {
-            return CodeBlock.of("out.putNoTaggedFields(at)");
-        }
-        body.add(count(counted));
+        body.statement(BEGIN_SECTION);
         Deque<Gap> gaps = struct.keepsTaggedFields() ? gaps() : new ArrayDeque<>();
         if (gaps.size() > 1) {
             body.statement("$L = !$L.isEmpty()", body.variable(TypeName.BOOLEAN, unknownFlag()), unknown());
@@ -69,11 +62,21 @@ final class TaggedWriteEmitter {
             emitField(field, body);
         });
         if (!struct.keepsTaggedFields()) {
-            return WriteEmitter.AT;
+            return endSection(0);
         }
         putGaps(gaps, Integer.MAX_VALUE, body);
         Gap last = gaps.remove();
-        return last.known() == 0 ? CodeBlock.of("$L.put(out, at, $L)", unknown(), last.first()) : put(last);
+        body.statement(
+                "at = $L",
+                last.known() == 0
+                        ? CodeBlock.of("$L.put(out, at, /* knownTags= */ $L)", unknown(), last.first())
+                        : put(last));
+        return endSection(CodeBlock.of("$L.size()", unknown()));
+    }
+
+    /** Returns the call that ends the section of {@link #BEGIN_SECTION}. */
+    static CodeBlock endSection(Object unknownFields) {
+        return CodeBlock.of("out.endTagSection(section, at, /* unknownFields= */ $L)", unknownFields);
     }
 
     /** A range of tags that the struct does not have, with the first of the known tags before it. The last one ends at -1. */
@@ -109,10 +112,15 @@ final class TaggedWriteEmitter {
     }
 
     private CodeBlock put(Gap gap) {
-        return CodeBlock.of("$L.put(out, at, $L, $L, $L)", unknown(), gap.known(), gap.first(), gap.last());
+        return CodeBlock.of(
+                "$L.put(out, at, /* known= */ $L, /* first= */ $L, /* last= */ $L)",
+                unknown(),
+                gap.known(),
+                gap.first(),
+                gap.last());
     }
 
-    /** Returns the variable that says whether there are unknown fields. The flags of known fields start with "has". */
+    /** Returns the variable that says whether there are unknown fields. */
     private String unknownFlag() {
         return variable.equals("anyUnknown") ? "anyUnknownTags" : "anyUnknown";
     }
@@ -121,27 +129,8 @@ final class TaggedWriteEmitter {
         return Accessors.taggedFields(struct, variable);
     }
 
-    /** Puts the number of fields, given a number for each known field and for the unknown ones. */
-    private static CodeBlock count(List<CodeBlock> counted) {
-        List<CodeBlock> terms = counted.size() == 1
-                ? counted
-                : counted.stream().map(TaggedWriteEmitter::term).toList();
-        return CodeBlock.builder()
-                .addStatement("at = out.putUnsignedVarint(at, $L)", CodeBlock.join(terms, "$W+ "))
-                .build();
-    }
-
-    private static CodeBlock term(CodeBlock number) {
-        return number.toString().contains(" ? ") ? CodeBlock.of("($L)", number) : number;
-    }
-
     private CodeBlock value(FieldModel field) {
         return accessors.wireValue(variable, field);
-    }
-
-    /** In which versions the field can be written, and when it is. */
-    private VersionBranch presence(FieldModel field, MethodBody body) {
-        return body.branch(version -> field.schema().isTagged(version) ? isWritten(field) : CodeBlock.of(""));
     }
 
     private CodeBlock isWritten(FieldModel field) {
@@ -165,24 +154,25 @@ final class TaggedWriteEmitter {
     }
 
     private void emitField(FieldModel field, MethodBody body) {
-        CodeBlock payload = body
-                .branch(version -> field.schema().isTagged(version)
-                        ? values.tagged(field, value(field), version, body)
-                        : CodeBlock.of(""))
-                .groups()
-                .stream()
-                .map(VersionBranch.Group::code)
-                .filter(code -> !code.isEmpty())
-                .findFirst()
-                .orElse(null);
-        if (payload == null) {
+        CodeBlock tag = CodeBlock.of("/* tag= */ $L", field.schema().tag());
+        Optional<CodeBlock> call = values.taggedField(field, tag, value(field));
+        if (call.isPresent()) {
+            CodeBlock statement =
+                    CodeBlock.builder().addStatement("at = $L", call.get()).build();
+            body.add(whereTagged(field, statement, body).toStatements());
             return;
         }
-        int tag = field.schema().tag();
-        OptionalInt size = fixedSize(field);
-        body.begin("if ($N)", MethodNames.flag(field));
-        if (size.isPresent()) {
-            body.statement("at = out.putTag(at, $L, $L)", tag, size.getAsInt());
+        int first =
+                versions.stream().filter(field.schema()::isTagged).findFirst().orElseThrow();
+        CodeBlock payload = values.tagged(field, value(field), first, body);
+        body.begin(
+                "if ($L)",
+                whereTagged(field, isWritten(field), body).conditions().get(0));
+        if (isPlainNumber(field)) {
+            body.statement(
+                    "at = out.putTag(at, $L, /* size= */ $L)",
+                    tag,
+                    field.scalar().size());
             body.add(payload);
         } else {
             body.statement("int start = at = out.beginTaggedField(at, $L)", tag);
@@ -192,33 +182,19 @@ final class TaggedWriteEmitter {
         body.end();
     }
 
-    /**
-     * Returns the size of a value that always has the same one. A value that may be rejected has none, because the runtime
-     * finds the failed field by its missing size.
-     */
-    private static OptionalInt fixedSize(FieldModel field) {
-        if (field.struct() == null) {
-            return isPlainNumber(field) ? OptionalInt.of(field.scalar().size()) : OptionalInt.empty();
-        }
-        StructModel struct = field.struct();
-        boolean isFixed = !field.isArray()
-                && struct.isScalar()
-                && field.schema().isNullByDefault()
-                && struct.fields().stream().allMatch(TaggedWriteEmitter::isPlainNumber)
-                && !(struct.direct() instanceof StructOptional optional
-                        && optional.convertedByRuntime().isPresent());
-        // The marker of a present struct, its fields, and its empty tag section.
-        return isFixed
-                ? OptionalInt.of(1
-                        + struct.fields().stream()
-                                .mapToInt(member -> member.scalar().size())
-                                .sum()
-                        + 1)
-                : OptionalInt.empty();
+    private static VersionBranch whereTagged(FieldModel field, CodeBlock code, MethodBody body) {
+        return body.branch(version -> field.schema().isTagged(version) ? code : CodeBlock.of(""));
     }
 
+    /**
+     * Returns whether the value always has the same size. One that may be rejected does not count, because the runtime finds
+     * the failed field by its missing size.
+     */
     private static boolean isPlainNumber(FieldModel field) {
+        if (field.struct() != null || field.isArray()) {
+            return false;
+        }
         ScalarType scalar = field.scalar();
-        return !field.isArray() && scalar.isFixedSize() && scalar != ScalarType.UINT16 && scalar != ScalarType.UINT32;
+        return scalar.isFixedSize() && scalar != ScalarType.UINT16 && scalar != ScalarType.UINT32;
     }
 }

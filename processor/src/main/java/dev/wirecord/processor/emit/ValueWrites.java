@@ -40,6 +40,25 @@ final class ValueWrites {
         return encoded(field, value, Encodings.isCompact(field, owner, span, version), body);
     }
 
+    /** Returns the runtime call that writes a whole tagged field unless it is null, if the field's type has one. */
+    Optional<CodeBlock> taggedField(FieldModel field, CodeBlock tag, CodeBlock value) {
+        if (!field.schema().isNullByDefault() || field.isArray()) {
+            return Optional.empty();
+        }
+        if (field.struct() != null) {
+            return Optional.of(field.struct())
+                    .filter(StructModel::isScalar)
+                    .map(struct -> ScalarStructCalls.tagged(struct).putField(tag, value));
+        }
+        Optional<CodeBlock> enumNames = accessors.enums().writer(field);
+        if (accessors.enums().find(field).isPresent()) {
+            return enumNames.map(codec -> CodeBlock.of("$L.putTagged(out, at, $L, $L)", codec, tag, value));
+        }
+        return field.scalar() == ScalarType.STRING && enumNames.isEmpty()
+                ? Optional.of(CodeBlock.of("$T.putString(out, at, $L, $L)", RuntimeNames.TAGGED_WRITES, tag, value))
+                : Optional.empty();
+    }
+
     /** Statements that write the field as the payload of a tagged field. */
     CodeBlock tagged(FieldModel field, CodeBlock value, int version, MethodBody body) {
         if (field.carrier() == Carrier.STRUCT && field.schema().isNullable(version)) {
