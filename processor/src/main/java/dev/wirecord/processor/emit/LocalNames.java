@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class LocalNames {
 
     private static final Set<String> TAKEN =
-            Set.of("in", "version", "length", "elements", "i", "at", "left", "tag", "end");
+            Set.of("in", "version", "length", "elements", "i", "at", "left", "tag", "end", "head");
 
     private final Map<String, String> byComponent = new HashMap<>();
     private final Map<String, String> flags = new HashMap<>();

@@ -12,6 +12,7 @@ final class RuntimeNames {
     static final ClassName CODEC_ENTRY = codec("CodecEntry");
 
     static final ClassName SCALAR_STRUCTS = codec("ScalarStructs");
+    static final ClassName TAGGED_READS = codec("TaggedReads");
     static final ClassName TAGGED_WRITES = codec("TaggedWrites");
     static final ClassName ENUM_CODEC = codec("EnumCodec");
     static final ClassName SEALED_CASES = codec("SealedCases");

@@ -5,9 +5,15 @@ import com.palantir.javapoet.CodeBlock;
 import dev.wirecord.processor.conversion.StructOptional;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
+import java.util.Optional;
+import java.util.Set;
 
 /** Emits the calls of the runtime's {@code ScalarStructs} for a struct that {@linkplain StructModel#isScalar is one value}. */
 final class ScalarStructCalls {
+
+    // The types that TaggedReads has a method for. Others are too rare to be worth one.
+    private static final Set<String> READ_AS_FIELDS =
+            Set.of("Boolean", "Int32", "Int64", "Float64", "Uuid", "LocalDate", "Instant", "BigDecimal");
 
     private final StructModel struct;
     private final String encoding;
@@ -33,6 +39,13 @@ final class ScalarStructCalls {
 
     CodeBlock put(boolean nullable, Object value) {
         return CodeBlock.of("$L(out, at, $L)", method("put", nullable), value);
+    }
+
+    /** Returns the call that reads a whole tagged field, if the type has one. */
+    Optional<CodeBlock> readField(CodeBlock tag) {
+        return Optional.of(typeName())
+                .filter(READ_AS_FIELDS::contains)
+                .map(type -> CodeBlock.of("$T.read$L(in, head, $L)", RuntimeNames.TAGGED_READS, type, tag));
     }
 
     /** Returns the call that writes a whole tagged field, or nothing for null. */

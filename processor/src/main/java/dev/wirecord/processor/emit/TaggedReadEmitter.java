@@ -50,7 +50,15 @@ final class TaggedReadEmitter {
         }
         run.end(body);
         declareLocals(known, body);
-        body.begin("for (int left = in.readTaggedFieldCount(), tag = -1; left > 0; left--)");
+        InOrderReadEmitter inOrder = new InOrderReadEmitter(values, span.versionsOf(struct), locals);
+        List<FieldModel> expected =
+                inOrder.select(known.stream().filter(field -> !isFlagged(field)).toList());
+        if (expected.isEmpty()) {
+            body.begin("for (int left = in.readTaggedFieldCount(), tag = -1; left > 0; left--)");
+        } else {
+            inOrder.emit(expected, body);
+            body.begin("for (; left > 0; left--)");
+        }
         body.statement("tag = in.readTag(tag)");
         body.statement("int end = in.readTaggedFieldEndIndex()");
         emitDispatch(Stream.concat(known.stream(), retired.stream()).toList(), body);

@@ -5,6 +5,7 @@ import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
+import dev.wirecord.schema.ScalarType;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -43,6 +44,22 @@ final class ValueReads {
                     : CodeBlock.of("in.readTaggedStructMarker() ? $L : null", call(field.struct(), body));
         }
         return encoded(field, true, nullable, body);
+    }
+
+    /** Returns the runtime call that reads a whole tagged field, if the field's type has one. */
+    Optional<CodeBlock> taggedField(FieldModel field, CodeBlock tag) {
+        if (!field.schema().isNullByDefault() || field.isArray()) {
+            return Optional.empty();
+        }
+        if (field.struct() != null) {
+            return field.struct().isScalar()
+                    ? ScalarStructCalls.tagged(field.struct()).readField(tag)
+                    : Optional.empty();
+        }
+        return field.scalar() == ScalarType.STRING
+                        && enums.read(field, /* nullable= */ true).isEmpty()
+                ? Optional.of(CodeBlock.of("$T.readString(in, head, $L)", RuntimeNames.TAGGED_READS, tag))
+                : Optional.empty();
     }
 
     /** Returns the call that reads a struct that is not null. */

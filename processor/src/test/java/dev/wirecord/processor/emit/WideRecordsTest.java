@@ -79,6 +79,14 @@ class WideRecordsTest {
 
                     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-3", flexible = "1+")
                     record EvolvedRequest(%s) {}
+
+                    @KafkaEvent(byName = true)
+                    @SuppressWarnings("wirecord")
+                    record Named(%s, TaggedFields unknown) {}
+
+                    @KafkaEvent(byName = true)
+                    @SuppressWarnings("wirecord")
+                    record NamedUnsplit(%s, TaggedFields unknown) {}
                 }
                 """.formatted(
                         components(60, "String", "Optional<List<Instant>>", "List<Point>", "short"),
@@ -97,7 +105,9 @@ class WideRecordsTest {
                                 "@KafkaField(nullable = \"3+\") String",
                                 "@KafkaField(versions = \"0+\", nullable = \"1+\") Point",
                                 "Color",
-                                "List<Integer>"))));
+                                "List<Integer>"),
+                        components(200, "String", "Optional<Long>", "Instant", "Color", "List<Integer>"),
+                        components(49, "Optional<Long>", "List<Integer>"))));
         assertThat(compilation).succeededWithoutWarnings();
         code = CompiledCode.of(compilation);
     }
@@ -134,10 +144,12 @@ class WideRecordsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Plain", "Tagged", "EvolvedRequest", "Nested"})
+    @ValueSource(strings = {"Plain", "Tagged", "EvolvedRequest", "Nested", "Named", "NamedUnsplit"})
     void matchesTheSchemaDrivenReaderAndWriter(String name) {
         MessageCodec<?> codec = code.codec(name);
-        for (int version = 0; version <= codec.versions().highest(); version++) {
+        for (int version = codec.versions().lowest();
+                version <= codec.versions().highest();
+                version++) {
             for (Filling filling : List.of(Filling.DEFAULTS, Filling.VALUES, Filling.NULLS)) {
                 Object message = Samples.message(codec, version, filling);
                 byte[] bytes = encode(codec, version, message);
@@ -150,7 +162,7 @@ class WideRecordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Plain, 1", "Tagged, 0", "EvolvedRequest, 0", "EvolvedRequest, 3", "Nested, 2"})
+    @CsvSource({"Plain, 1", "Tagged, 0", "EvolvedRequest, 0", "EvolvedRequest, 3", "Nested, 2", "Named, 1"})
     void truncationNamesTheFieldAndOffset(String name, int version) {
         MessageCodec<?> codec = code.codec(name);
         byte[] bytes = encode(codec, version, Samples.message(codec, version, Filling.VALUES));

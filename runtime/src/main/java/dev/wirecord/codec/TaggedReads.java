@@ -1,0 +1,124 @@
+package dev.wirecord.codec;
+
+import static dev.wirecord.codec.ScalarStructs.TAGGED;
+
+import dev.wirecord.io.Input;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads whole tagged fields whose tag has three bytes. A codec recognizes such a field by its <em>head</em>: the encoded
+ * tag, and the first byte of its size. Generated code uses this class; programs do not need it.
+ *
+ * <p>The most common of the {@link ScalarStructs} have a method that gets the value at a constant offset, if the field is
+ * encoded as codecs write it. Any other encoding takes the general path, which alone decides what is valid.
+ */
+@SuppressWarnings("exports") // callers do not need JSpecify
+public final class TaggedReads {
+
+    private static final int TAG_SIZE = 3;
+
+    // The tag, a size of one byte, and the marker of a present struct.
+    private static final int HEADER_SIZE = TAG_SIZE + 2;
+
+    private TaggedReads() {}
+
+    /** Reads a compact string, or null. */
+    public static @Nullable String readString(Input in, int head, int tag) {
+        return end(in, tag, in.skipFieldHead(head), in.readCompactNullableString());
+    }
+
+    /** Reads a boolean, or null. */
+    public static @Nullable Boolean readBoolean(Input in, int head, int tag) {
+        if (isPlain(in, head, 1)) {
+            return in.getBoolean(take(in, 1));
+        }
+        return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableBoolean(in));
+    }
+
+    /** Reads an int32, or null. */
+    public static @Nullable Integer readInt32(Input in, int head, int tag) {
+        if (isPlain(in, head, 4)) {
+            return in.getInt32(take(in, 4));
+        }
+        return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableInt32(in));
+    }
+
+    /** Reads an int64, or null. */
+    public static @Nullable Long readInt64(Input in, int head, int tag) {
+        if (isPlain(in, head, 8)) {
+            return in.getInt64(take(in, 8));
+        }
+        return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableInt64(in));
+    }
+
+    /** Reads a float64, or null. */
+    public static @Nullable Double readFloat64(Input in, int head, int tag) {
+        if (isPlain(in, head, 8)) {
+            return in.getFloat64(take(in, 8));
+        }
+        return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableFloat64(in));
+    }
+
+    /** Reads a UUID, or null. */
+    public static @Nullable UUID readUuid(Input in, int head, int tag) {
+        if (isPlain(in, head, 16)) {
+            return in.getUuid(take(in, 16));
+        }
+        return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableUuid(in));
+    }
+
+    /** Reads a date as int32 days, or null. */
+    public static @Nullable LocalDate readLocalDate(Input in, int head, int tag) {
+        if (isPlain(in, head, 4)) {
+            return LocalDate.ofEpochDay(in.getInt32(take(in, 4)));
+        }
+        return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableLocalDate(in));
+    }
+
+    /** Reads an instant, or null. */
+    public static @Nullable Instant readInstant(Input in, int head, int tag) {
+        if (isPlain(in, head, 12)) {
+            int at = take(in, 12);
+            return ScalarStructs.toInstant(in.getInt64(at), in.getInt32(at + Long.BYTES));
+        }
+        return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableInstant(in));
+    }
+
+    /** Reads a decimal, or null. */
+    public static @Nullable BigDecimal readBigDecimal(Input in, int head, int tag) {
+        int at = in.take(0);
+        int size = (byte) head - 2;
+        // The scale and a compact length precede the unscaled number.
+        int length = size - Integer.BYTES - 1;
+        if (length >= 0 && length <= Long.BYTES && isPlain(in, head, size)) {
+            int scale = in.getInt32(at + HEADER_SIZE);
+            if (ScalarStructs.isValidScale(scale) && in.getInt8(at + HEADER_SIZE + Integer.BYTES) == length + 1) {
+                return BigDecimal.valueOf(ScalarStructs.getUnscaled(in, take(in, size) + size, length), scale);
+            }
+        }
+        return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableBigDecimal(in));
+    }
+
+    /** Returns whether the field is a complete, present struct with this many bytes of fields and an empty tag section. */
+    private static boolean isPlain(Input in, int head, int size) {
+        int at = in.take(0);
+        return (byte) head == size + 2
+                && in.remaining() > HEADER_SIZE + size
+                && in.getInt8(at + TAG_SIZE + 1) == 1
+                && in.getInt8(at + HEADER_SIZE + size) == 0;
+    }
+
+    /** Moves past a {@linkplain #isPlain plain} field, and returns the index of its struct's fields. */
+    private static int take(Input in, int size) {
+        return in.take(HEADER_SIZE + size + 1) + HEADER_SIZE;
+    }
+
+    private static <T> @Nullable T end(Input in, int tag, int endIndex, @Nullable T value) {
+        in.requireTaggedFieldEndIndex(tag, endIndex);
+        return value;
+    }
+}
