@@ -12,6 +12,8 @@
  *   <li>a string decoder that keeps its array for the next string
  *   <li>sorting a set in its natural order, and then verifying the wire order
  *   <li>copying short ASCII strings four characters at a time
+ *   <li>a cursor object for events by name, which loses half the gain of comparing tags in order, though it skips faster
+ *   <li>decoding a tag before it is compared, and reading a tagged ASCII string together with its size
  * </ul>
  *
  * <p>Converting a nullable number or time where it is read or written saves its wrapper object, and up to 4 % on events. It
