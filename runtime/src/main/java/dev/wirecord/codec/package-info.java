@@ -10,7 +10,8 @@
  *
  * <p>Only generated code needs {@link dev.wirecord.codec.CodecProvider}, {@link dev.wirecord.codec.CodecEntries},
  * {@link dev.wirecord.codec.Conversions}, {@link dev.wirecord.codec.TimeConversions},
- * {@link dev.wirecord.codec.ScalarStructs}, {@link dev.wirecord.codec.EnumCodec},
+ * {@link dev.wirecord.codec.ScalarStructs}, {@link dev.wirecord.codec.TaggedReads},
+ * {@link dev.wirecord.codec.TaggedWrites}, {@link dev.wirecord.codec.EnumCodec},
  * {@link dev.wirecord.codec.ClassValues}, {@link dev.wirecord.codec.FieldRestorer} and
  * {@link dev.wirecord.codec.SealedCases}.
  */
