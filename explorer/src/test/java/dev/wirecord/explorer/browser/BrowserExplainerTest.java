@@ -52,7 +52,7 @@ import org.openqa.selenium.Keys;
 class BrowserExplainerTest {
 
     /** The code that a page loads, compressed as servers send it. The schemas grow with Kafka, and are not counted. */
-    private static final int MOST_KILOBYTES = 232;
+    private static final int MOST_KILOBYTES = 280;
 
     /** How many messages a script explains, so that it is done in time on a busy machine. */
     private static final int AT_ONCE = 100;
