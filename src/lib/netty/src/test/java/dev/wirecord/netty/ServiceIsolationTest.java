@@ -18,6 +18,7 @@ import dev.wirecord.net.KafkaServerBuilder;
 import dev.wirecord.net.filter.Filter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of a {@link KafkaServer#service} whose requests or responses pile up behind a stuck call. */
 class ServiceIsolationTest extends SocketFixture {
@@ -83,9 +87,12 @@ class ServiceIsolationTest extends SocketFixture {
         }
 
         public static void main(String[] arguments) throws IOException {
+            byte[][] cache = new byte[Integer.parseInt(arguments[0]) * 10][100_000];
             try (KafkaServer server = new Reports().builder().start()) {
                 System.out.println(server.address());
                 System.in.transferTo(OutputStream.nullOutputStream());
+            } finally {
+                Reference.reachabilityFence(cache);
             }
         }
     }
@@ -150,6 +157,32 @@ class ServiceIsolationTest extends SocketFixture {
         }
     }
 
+    /** The sizes lie around those at which a response is written in one, two and three chunks. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void largeResponsesArriveUnchanged(boolean keepsHistory) throws Exception {
+        int chunkBytes = (128 << 10) - 64;
+        ByteBuffer content = ByteBuffer.allocateDirect(300_000);
+        new Random(1).ints(content.capacity() / Integer.BYTES).forEach(content::putInt);
+        Filter reports = Filter.serve(
+                ReportRequest.class,
+                (request, context) ->
+                        completedFuture(new ReportResponse(KafkaError.NONE, 0, content.slice(0, request.size()))));
+        try (KafkaServer server = KafkaServer.service()
+                        .history(keepsHistory)
+                        .filter(reports)
+                        .start();
+                KafkaConnection client = open(server.address())) {
+            for (int chunks = 1; chunks <= 2; chunks++) {
+                for (int size = chunks * chunkBytes - 24; size <= chunks * chunkBytes; size++) {
+                    assertEquals(
+                            content.slice(0, size),
+                            get(send(client, Step.RESPOND, 0, size)).report());
+                }
+            }
+        }
+    }
+
     /** The heap has 64 MiB, so 2 x 90 reports of 250 KB take two thirds of it, and 2 x 200 do not fit. */
     @ParameterizedTest
     @Tag("slow")
@@ -160,7 +193,7 @@ class ServiceIsolationTest extends SocketFixture {
         Process process = startWithSmallHeap(collector, log);
         try {
             String address = process.inputReader(StandardCharsets.UTF_8).readLine();
-            List<KafkaError> errors = requestReports(address, count);
+            List<KafkaError> errors = requestReports(address, count, 250_000);
 
             assertEquals(fits, !errors.contains(KafkaError.UNKNOWN_SERVER_ERROR));
             assertEquals(fits, !Files.readString(log).contains("nearly filled the heap"));
@@ -171,22 +204,44 @@ class ServiceIsolationTest extends SocketFixture {
         }
     }
 
-    /** Six responses of 7 MB and the body of the last one leave less than twice their size of the heap. */
-    @Test
+    /** The heap guard must count the copy of a response before it is made, and the copies must not fragment a G1 heap. */
+    @ParameterizedTest
     @Tag("slow")
-    void largeResponsesThatFitTheHeapAreSent(@TempDir Path directory) throws Exception {
-        Process process = startWithSmallHeap("G1", directory.resolve("log"));
+    @CsvSource({"Serial, 10", "Serial, 20", "G1, 10", "G1, 20"})
+    void largeResponsesThatExceedTheHeapAreReplaced(String collector, int megabytes, @TempDir Path directory)
+            throws Exception {
+        Process process = start(collector, 256, 0, directory.resolve("log"));
+        try {
+            String address = process.inputReader(StandardCharsets.UTF_8).readLine();
+            List<KafkaError> errors = requestReports(address, 20, megabytes << 20);
+
+            assertEquals(Set.of(KafkaError.NONE, KafkaError.UNKNOWN_SERVER_ERROR), Set.copyOf(errors));
+            long sentReports = errors.stream().filter(KafkaError.NONE::equals).count() - 2;
+            assertTrue(sentReports * megabytes >= 128, sentReports + " reports were sent");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    /** In each case, the responses and the body of the last one leave less than three times their size of the heap. */
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"G1, 64, 0, 6, 7", "G1, 256, 100, 5, 20", "Serial, 256, 100, 5, 20"})
+    void largeResponsesThatFitTheHeapAreSent(
+            String collector, int heapMegabytes, int cacheMegabytes, int count, int megabytes, @TempDir Path directory)
+            throws Exception {
+        Process process = start(collector, heapMegabytes, cacheMegabytes, directory.resolve("log"));
         try {
             String address = process.inputReader(StandardCharsets.UTF_8).readLine();
             try (KafkaConnection client = open(address);
                     KafkaConnection other = open(address)) {
                 List<Future<ReportResponse>> calls = new ArrayList<>(List.of(send(client, Step.STICK, 0, 0)));
-                for (int i = 0; i < 6; i++) {
-                    calls.add(send(client, Step.QUEUE, 0, 7_000_000));
+                for (int i = 0; i < count; i++) {
+                    calls.add(send(client, Step.QUEUE, 0, megabytes * 1_000_000));
                 }
                 await(
                         "all handlers",
-                        () -> send(other, Step.RESPOND, 0, 0).join().started() == 6);
+                        () -> send(other, Step.RESPOND, 0, 0).join().started() == count);
                 get(send(other, Step.RUN, 0, 0));
                 get(send(other, Step.RELEASE, 0, 0));
 
@@ -200,20 +255,25 @@ class ServiceIsolationTest extends SocketFixture {
     }
 
     private static Process startWithSmallHeap(String collector, Path log) throws IOException {
+        return start(collector, 64, 0, log);
+    }
+
+    private static Process start(String collector, int heapMegabytes, int cacheMegabytes, Path log) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx64m",
+                        "-Xmx" + heapMegabytes + "m",
                         "-XX:+Use" + collector + "GC",
                         "-XX:+ExitOnOutOfMemoryError",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Reports.class.getName())
+                        Reports.class.getName(),
+                        String.valueOf(cacheMegabytes))
                 .redirectError(log.toFile())
                 .start();
     }
 
-    private static List<KafkaError> requestReports(String address, int count) throws Exception {
+    private static List<KafkaError> requestReports(String address, int count, int size) throws Exception {
         try (KafkaConnection first = open(address);
                 KafkaConnection second = open(address);
                 KafkaConnection other = open(address)) {
@@ -221,7 +281,7 @@ class ServiceIsolationTest extends SocketFixture {
             for (KafkaConnection client : List.of(first, second)) {
                 errors.add(send(client, Step.STICK, 0, 0).thenApply(ReportResponse::error));
                 for (int i = 0; i < count; i++) {
-                    errors.add(send(client, Step.QUEUE, 0, 250_000).thenApply(ReportResponse::error));
+                    errors.add(send(client, Step.QUEUE, 0, size).thenApply(ReportResponse::error));
                 }
             }
             await("all handlers", () -> send(other, Step.RESPOND, 0, 0).join().started() == 2 * count);

@@ -11,6 +11,7 @@ import dev.wirecord.net.internal.relay.RuledUpstream;
 import dev.wirecord.net.internal.relay.SessionEvidence;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,10 @@ public final class FilterStage implements Handler {
                 request.markFailed(call.outcome());
             }
             if (response.hasBody()) {
-                return new PipelineResponse.Frame(join(response.buffers()));
+                ByteBuffer[] parts = response.buffers();
+                return parts.length > 1 && call.isServedConcurrently()
+                        ? new PipelineResponse.Parts(List.of(parts))
+                        : new PipelineResponse.Frame(join(parts));
             }
             // Closing during a drain would lose the requests with acks=0 that follow.
             return response.isDisconnect() && !session.isDraining()

@@ -34,16 +34,17 @@ final class HeapGuard {
     /**
      * Returns whether a response leaves enough heap for the handlers that are still running.
      *
+     * @param copyBytes the bytes that keeping the response will allocate
      * @param heldBytes the size of all other unsent responses
      * @param hasBacklog false lets the response use a part of the reserve
      */
-    synchronized boolean canKeep(int size, long heldBytes, boolean hasBacklog) {
+    synchronized boolean canKeep(int size, int copyBytes, long heldBytes, boolean hasBacklog) {
         if (System.nanoTime() - limitEnd >= 0) {
-            long missing = freeBytes() >= 2 * RESERVE_BYTES ? 0 : fillReserve();
+            long missing = freeBytes() >= 2 * RESERVE_BYTES + copyBytes ? 0 : fillReserve(RESERVE_BYTES + copyBytes);
             if (missing == 0) {
                 return true;
             }
-            limitBytes = heldBytes - missing;
+            limitBytes = heldBytes + copyBytes - missing;
             limitEnd = System.nanoTime() + LIMIT_NANOS;
         }
         return heldBytes + size <= limitBytes + (hasBacklog ? 0 : RESERVE_BYTES / 2);
@@ -54,16 +55,17 @@ final class HeapGuard {
         return MAX_HEAP_BYTES - runtime.totalMemory() + runtime.freeMemory();
     }
 
-    /** Grows the reserve, and returns how many of its bytes the heap could not provide. */
-    private long fillReserve() {
+    /** Grows the reserve, and returns how many of the bytes the heap could not provide. */
+    private long fillReserve(long bytes) {
         if (reserve.get() == null) {
             // The JVM also clears references that have not been used for a while, so that proves nothing yet.
             // The list never grows, because it is strongly reachable while it does.
-            reserve = new SoftReference<>(new ArrayList<>((int) (RESERVE_BYTES / CHUNK_BYTES) + 1));
+            reserve =
+                    new SoftReference<>(new ArrayList<>((int) ((RESERVE_BYTES + Integer.MAX_VALUE) / CHUNK_BYTES) + 1));
         }
-        long missing = RESERVE_BYTES;
+        long missing = bytes;
         for (long size = reserveSize(); size >= 0; size = reserveSize()) {
-            missing = RESERVE_BYTES - size;
+            missing = bytes - size;
             if (missing <= 0) {
                 return 0;
             }

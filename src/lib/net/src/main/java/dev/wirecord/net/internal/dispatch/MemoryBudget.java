@@ -66,10 +66,11 @@ final class MemoryBudget {
     /**
      * Returns whether the heap can keep one more response, which exists already. It can block for a garbage collection.
      *
+     * @param copyBytes the bytes that keeping the response will allocate
      * @param hasBacklog whether the connection holds many responses, so that its own are dropped first
      */
-    boolean canKeepResponse(int size, boolean hasBacklog) {
-        return !needsHeapGuard || heap.canKeep(size, totalResponseBytes(), hasBacklog);
+    boolean canKeepResponse(int size, int copyBytes, boolean hasBacklog) {
+        return !needsHeapGuard || heap.canKeep(size, copyBytes, totalResponseBytes(), hasBacklog);
     }
 
     private synchronized long totalResponseBytes() {

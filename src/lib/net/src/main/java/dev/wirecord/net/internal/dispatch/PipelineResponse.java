@@ -3,6 +3,8 @@ package dev.wirecord.net.internal.dispatch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +30,43 @@ public sealed interface PipelineResponse {
         @Override
         public int size() {
             return bytes.remaining();
+        }
+    }
+
+    /** An encoded response of a concurrent handler, in views of the handler's buffers until the heap guard allows a copy. */
+    record Parts(List<ByteBuffer> buffers) implements PipelineResponse {
+        /** With their object headers, eight chunks fill G1's smallest region. */
+        static final int CHUNK_BYTES = (128 << 10) - 64;
+
+        @Override
+        public int size() {
+            return buffers.stream().mapToInt(ByteBuffer::remaining).sum();
+        }
+
+        /** Copies the frame into small arrays. G1 does not move large ones, so they would fragment the heap. */
+        Parts copyInChunks() {
+            List<ByteBuffer> chunks = new ArrayList<>();
+            ByteBuffer chunk = ByteBuffer.allocate(0);
+            int unallocated = size();
+            for (ByteBuffer buffer : buffers) {
+                for (int position = buffer.position(); position < buffer.limit(); ) {
+                    if (!chunk.hasRemaining()) {
+                        chunk = ByteBuffer.allocate(Math.min(unallocated, CHUNK_BYTES));
+                        unallocated -= chunk.capacity();
+                        chunks.add(chunk.duplicate());
+                    }
+                    int count = Math.min(buffer.limit() - position, chunk.remaining());
+                    chunk.put(buffer.slice(position, count));
+                    position += count;
+                }
+            }
+            return new Parts(chunks);
+        }
+
+        /** Returns the frame in a new array. */
+        Frame join() {
+            return new Frame(
+                    FilterStage.join(buffers.stream().map(ByteBuffer::duplicate).toArray(ByteBuffer[]::new)));
         }
     }
 

@@ -88,10 +88,12 @@ final class Responder {
         } else {
             // Encoding reveals the size, which back pressure needs. Past the limit it would only take more memory.
             boolean hasBacklog = !queue.hasCapacityForResponse();
-            PipelineResponse sized = hasBacklog ? response : encode(request, response);
-            queued = exceedsHeap(request, sized, hasBacklog)
-                    ? encode(request, dispatcher.responses().outOfMemory(request, sized.size()))
-                    : sized;
+            PipelineResponse sized = hasBacklog || response.size() > 0 ? response : encode(request, response);
+            if (exceedsHeap(request, sized, hasBacklog)) {
+                queued = encode(request, dispatcher.responses().outOfMemory(request, sized.size()));
+            } else {
+                queued = sized instanceof PipelineResponse.Parts parts ? copy(parts) : sized;
+            }
         }
         if (!queue.complete(request, queued)) {
             return;
@@ -105,11 +107,20 @@ final class Responder {
         }
     }
 
+    /** Copies a response out of its handler's buffers, which the handler's next call may overwrite. */
+    private PipelineResponse copy(PipelineResponse.Parts parts) {
+        ExchangeLog log = dispatcher.log();
+        boolean needsOneArray =
+                parts.size() <= PipelineResponse.Parts.CHUNK_BYTES || log.keepsHistory() || log.hasListeners();
+        return needsOneArray ? parts.join() : parts.copyInChunks();
+    }
+
     /** Only concurrent handlers can add responses while their connection is paused, and a small one is no larger than an error. */
     private boolean exceedsHeap(PipelineRequest request, PipelineResponse response, boolean hasBacklog) {
+        int copyBytes = response instanceof PipelineResponse.Parts ? response.size() : 0;
         return response.size() > ResponseQueue.REQUEST_OVERHEAD_BYTES
                 && request.isServedConcurrently()
-                && !dispatcher.memory().canKeepResponse(response.size(), hasBacklog);
+                && !dispatcher.memory().canKeepResponse(response.size(), copyBytes, hasBacklog);
     }
 
     private PipelineResponse encode(PipelineRequest request, PipelineResponse response) {
@@ -148,7 +159,7 @@ final class Responder {
     }
 
     private void send(PipelineRequest request, PipelineResponse queued) throws IOException {
-        PipelineResponse response = encode(request, queued);
+        PipelineResponse response = queued instanceof PipelineResponse.Body ? encode(request, queued) : queued;
         write(request.exchange(), response);
         if (response.size() > 0) {
             dispatcher.metrics().report(request, response.size(), RESPONDED);
@@ -216,6 +227,12 @@ final class Responder {
             dispatcher.log().markSending(exchange);
             transport.write(frame.bytes());
             conversation.passed(exchange, Optional.of(frame.bytes()));
+        } else if (response instanceof PipelineResponse.Parts parts) {
+            dispatcher.log().markSending(exchange);
+            for (ByteBuffer chunk : parts.buffers()) {
+                transport.write(chunk);
+            }
+            conversation.passed(exchange, Optional.empty());
         } else if (response instanceof PipelineResponse.Streamed streamed) {
             dispatcher.log().markSending(exchange);
             conversation.passed(exchange, streamed.source().writeTo(transport.out()));

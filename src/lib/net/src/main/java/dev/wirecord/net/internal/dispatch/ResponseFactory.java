@@ -52,8 +52,11 @@ public final class ResponseFactory {
         return encode(Catalog.FRAMES, request, header(request), body);
     }
 
-    /** Encodes a {@link PipelineResponse.Body}, and returns any other response as it is. */
+    /** Turns a {@link PipelineResponse.Body} or {@link PipelineResponse.Parts} into a frame, and returns any other response as it is. */
     public PipelineResponse encode(PipelineRequest request, PipelineResponse response) {
+        if (response instanceof PipelineResponse.Parts parts) {
+            return parts.join();
+        }
         return response instanceof PipelineResponse.Body record
                 ? encode(request, header(request), record.body())
                 : response;
@@ -149,7 +152,8 @@ public final class ResponseFactory {
                 Level.WARNING,
                 "heap " + request.id().apiKey(),
                 () -> "Replaced the response of " + size + " bytes to " + request
-                        + " by UNKNOWN_SERVER_ERROR, because unsent responses have nearly filled the heap; lower maxInFlightRequests or raise the heap size",
+                        + " by UNKNOWN_SERVER_ERROR, because unsent responses have nearly filled the heap; lower"
+                        + " maxInFlightRequests or raise the heap size",
                 null);
         request.markFailed(Outcome.FAILED);
         return error(request, KafkaError.UNKNOWN_SERVER_ERROR);

@@ -195,7 +195,7 @@ final class ResponseQueue {
     }
 
     private static int size(PipelineResponse response) {
-        return response instanceof PipelineResponse.Frame frame ? frame.bytes().remaining() : 0;
+        return response instanceof PipelineResponse.Streamed ? 0 : response.size();
     }
 
     /** Waits until the sender is done with the response to a request, and returns false if no more responses are sent. */
