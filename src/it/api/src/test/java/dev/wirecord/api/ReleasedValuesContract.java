@@ -53,7 +53,7 @@ abstract class ReleasedValuesContract {
     @BeforeAll
     void compile(@TempDir Path directory) throws IOException {
         updatedLock = Files.copy(lock(), directory.resolve("wire.lock"));
-        rebuiltClasses = Compilation.compile(sources, directory, "-Awirecord.lock=" + updatedLock);
+        rebuiltClasses = Compilation.compile(sources, directory, originals(), "-Awirecord.lock=" + updatedLock);
     }
 
     List<Named<Path>> builds() {
@@ -62,6 +62,11 @@ abstract class ReleasedValuesContract {
 
     Path lock() {
         return root.resolve("wire.lock");
+    }
+
+    /** Returns the option with which a copy finds the released schema of its original. */
+    private String originals() {
+        return "-Awirecord.schemas=" + root.resolve("schemas").toAbsolutePath();
     }
 
     Path updatedLock() {
@@ -75,7 +80,7 @@ abstract class ReleasedValuesContract {
         Compilation.sources(sources, edited);
         Files.writeString(
                 edited.resolve(file), Files.readString(edited.resolve(file)).replace(from, to));
-        return Compilation.errors(edited, project, "-Awirecord.lock=" + copy, "-proc:only");
+        return Compilation.errors(edited, project, originals(), "-Awirecord.lock=" + copy, "-proc:only");
     }
 
     @ParameterizedTest
@@ -88,7 +93,8 @@ abstract class ReleasedValuesContract {
     void checkModeAcceptsTheLockUnchanged(@TempDir Path project) throws IOException {
         Path copy = Files.copy(lock(), project.resolve("wire.lock"));
 
-        Compilation.compile(sources, project, "-Awirecord.lock=" + copy, "-Awirecord.lock.mode=check", "-proc:only");
+        Compilation.compile(
+                sources, project, originals(), "-Awirecord.lock=" + copy, "-Awirecord.lock.mode=check", "-proc:only");
 
         assertEquals(Files.readString(lock()), Files.readString(copy));
     }
