@@ -134,6 +134,11 @@
                   <artifactId>kafka-streams</artifactId>
                   <version>${older-kafka.version}</version>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.apache.kafka</groupId>
+                  <artifactId>kafka-streams-test-utils</artifactId>
+                  <version>${older-kafka.version}</version>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.logical.Events;
+import dev.wirecord.logical.TypeHeaders;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -21,22 +22,21 @@ import org.jspecify.annotations.Nullable;
 /** Writes and reads the header that names a value's schema. It selects only among configured classes, and never loads one. */
 final class TypeHeader {
 
-    static final String KEY = "wirecord.value.type";
-
-    // Headers are untrusted input, and errors quote this one.
-    private static final int MAX_QUOTED_CHARS = 200;
+    private static final String KEY = TypeHeaders.KEY;
 
     private TypeHeader() {}
 
-    /** Returns whether the configs enable the header. A key never has one. */
-    static boolean isEnabled(Map<String, ?> configs, boolean isKey) {
+    /** Returns whether the configs enable the header. A key never has one. An instance from {@code of} accepts null configs. */
+    static boolean isEnabled(@Nullable Map<String, ?> configs, boolean isKey) {
         String config = WirecordSerde.VALUE_TYPE_HEADER_CONFIG;
-        return !isKey && Boolean.TRUE.equals(ConfigDef.parseType(config, configs.get(config), ConfigDef.Type.BOOLEAN));
+        return !isKey
+                && configs != null
+                && Boolean.TRUE.equals(ConfigDef.parseType(config, configs.get(config), ConfigDef.Type.BOOLEAN));
     }
 
-    /** Returns whether a topic has the header. The serde of a Streams state store gets the headers of an unrelated input record. */
+    /** Returns whether a topic has the header. */
     static boolean appliesTo(ByTopic<?> mapping, @Nullable String topic) {
-        return mapping.usesTypeHeader() && (topic == null || !topic.endsWith("-changelog"));
+        return mapping.usesTypeHeader() && TypeHeaders.appliesTo(topic);
     }
 
     static String nameOf(MessageCodec<?> codec) {
@@ -54,9 +54,19 @@ final class TypeHeader {
     }
 
     /** Returns the name in a record's header, or null if it has none. */
-    static @Nullable String read(@Nullable Headers headers) {
+    static @Nullable String read(@Nullable String topic, @Nullable Headers headers) {
         Header header = headers == null ? null : headers.lastHeader(KEY);
-        return header == null || header.value() == null ? null : new String(header.value(), UTF_8);
+        return header == null ? null : TypeHeaders.name(topic, header.value());
+    }
+
+    /** Returns the warning for a serializer that leaves the header of another event on a value. */
+    static String notReplaced(@Nullable String topic, String name, ValueEncoder<?> encoder, boolean isFromConfigs) {
+        String fix = isFromConfigs
+                ? "Set " + WirecordSerde.VALUE_TYPE_HEADER_CONFIG + "=true"
+                : "If this serializer writes values, create its serde with WirecordSerde.of(..).withTypeHeader()";
+        return "A record for topic " + topic + " holds " + encoder.typeName() + ", but " + TypeHeaders.describe(name)
+                + ", so readers that check the header reject or misread it. Kafka Streams copies the headers of its"
+                + " input. " + fix + ". This is logged once";
     }
 
     /**
@@ -98,12 +108,14 @@ final class TypeHeader {
         }
         String problem = matches.isEmpty()
                 ? ", but must name " + describe(allowed)
-                        + ". If that class is a copy of the writer's event, set copyOf in its @KafkaEvent"
+                        + ". If the header was copied from another record, as Kafka Streams does, use withTypeHeader()"
+                        + " or "
+                        + WirecordSerde.VALUE_TYPE_HEADER_CONFIG + " in the writer. If the class was renamed, keep its"
+                        + " old name with name in its @KafkaEvent. If it is a"
+                        + " copy of the writer's event, set copyOf there"
                 : ", which is ambiguous: " + describe(matches) + ". Add the topic to "
                         + WirecordSerde.VALUE_TOPICS_CONFIG;
-        String quoted =
-                name.substring(0, Math.min(name.length(), MAX_QUOTED_CHARS)).replaceAll("\\p{Cc}", "?");
-        throw Failures.deserializing(topic, "the header " + KEY + " names " + quoted + problem);
+        throw Failures.deserializing(topic, TypeHeaders.describe(name) + problem);
     }
 
     /** Returns one codec for each class that has the name. */

@@ -13,6 +13,7 @@ final class ValueEncoder<T> {
 
     private final MessageCodec<T> codec;
     private final String typeName;
+    private final boolean isByName;
     private final String versions;
     private final int fixedVersion;
     // Null for a fixed version, which then costs no interface call.
@@ -31,6 +32,7 @@ final class ValueEncoder<T> {
         UnstoredFields.warn(codec);
         this.codec = codec;
         this.typeName = TypeHeader.nameOf(codec);
+        this.isByName = Events.isByName(codec.schema());
         this.versions = versions;
         this.fixedVersion = fixedVersion;
         this.versionChoice = versionChoice;
@@ -82,6 +84,10 @@ final class ValueEncoder<T> {
     /** Returns the value of the {@link TypeHeader}. */
     String typeName() {
         return typeName;
+    }
+
+    boolean isByName() {
+        return isByName;
     }
 
     /** Returns the versions as they were given, so that an open range stays open for a later generation of the record. */

@@ -35,6 +35,8 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     private final boolean configurable;
     // A fallback from withFallback takes the place of one from the configs.
     private final boolean hasOwnFallback;
+    // From WirecordSerde.withTypeHeader, which takes the place of the config.
+    private final boolean ignoresTypeHeader;
     private final transient Warnings warnings = new Warnings();
     private final transient FallbackLog fallbackLog = new FallbackLog(System::nanoTime);
     private transient volatile @Nullable ByTopic<MessageCodec<T>> codecs;
@@ -42,20 +44,22 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
 
     /** Creates a deserializer that gets its record class from {@link #configure}. */
     public WirecordDeserializer() {
-        this(null, /* configurable= */ true, null, /* hasOwnFallback= */ false);
+        this(null, /* configurable= */ true, null, /* hasOwnFallback= */ false, /* ignoresTypeHeader= */ false);
     }
 
     private WirecordDeserializer(
             @Nullable ByTopic<MessageCodec<T>> codecs,
             boolean configurable,
             @Nullable Fallback<?> fallback,
-            boolean hasOwnFallback) {
+            boolean hasOwnFallback,
+            boolean ignoresTypeHeader) {
         requireDistinct(codecs, fallback);
         if (codecs != null) {
             codecs.all().forEach(UnstoredFields::warn);
         }
         this.configurable = configurable;
         this.hasOwnFallback = hasOwnFallback;
+        this.ignoresTypeHeader = ignoresTypeHeader;
         this.codecs = codecs;
         this.fallback = fallback;
     }
@@ -73,7 +77,11 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     public static <T> WirecordDeserializer<T> of(MessageCodec<T> codec) {
         Objects.requireNonNull(codec, "codec must not be null");
         return new WirecordDeserializer<>(
-                ByTopic.forAll(codec), /* configurable= */ false, null, /* hasOwnFallback= */ false);
+                ByTopic.forAll(codec),
+                /* configurable= */ false,
+                null,
+                /* hasOwnFallback= */ false,
+                /* ignoresTypeHeader= */ false);
     }
 
     /**
@@ -101,7 +109,17 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     }
 
     private WirecordDeserializer<T> with(Fallback<?> own) {
-        return new WirecordDeserializer<>(codecs, configurable, own, /* hasOwnFallback= */ true);
+        return new WirecordDeserializer<>(codecs, configurable, own, /* hasOwnFallback= */ true, ignoresTypeHeader);
+    }
+
+    /** Returns a copy of a deserializer from {@code of} that never checks the type header. */
+    WirecordDeserializer<T> ignoringTypeHeader() {
+        return new WirecordDeserializer<>(
+                Objects.requireNonNull(codecs).withTypeHeader(false),
+                configurable,
+                fallback,
+                hasOwnFallback,
+                /* ignoresTypeHeader= */ true);
     }
 
     private static <T> void requireDistinct(@Nullable ByTopic<MessageCodec<T>> codecs, @Nullable Fallback<?> fallback) {
@@ -120,7 +138,7 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
     public void configure(Map<String, ?> configs, boolean isKey) {
         ByTopic<MessageCodec<T>> mapping = Objects.requireNonNull(
                         configurable ? new SerdeConfigs(configs, isKey).<T>codecs() : codecs)
-                .withTypeHeader(TypeHeader.isEnabled(configs, isKey));
+                .withTypeHeader(!ignoresTypeHeader && TypeHeader.isEnabled(configs, isKey));
         Fallback<?> previous = hasOwnFallback ? fallback : null;
         if (configurable && !hasOwnFallback && !isKey) {
             previous = FallbackConfigs.create(configs);
@@ -192,7 +210,7 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
             return previous.read(
                     listed.recordType(), topic, headers, Arrays.copyOfRange(array, offset, offset + length));
         }
-        String name = TypeHeader.appliesTo(mapping, topic) ? TypeHeader.read(headers) : null;
+        String name = mapping.usesTypeHeader() ? TypeHeader.read(topic, headers) : null;
         MessageCodec<T> codec = name == null ? listed : TypeHeader.codec(mapping, topic, name, listed);
         if (codec == null
                 || (listed == null
@@ -226,7 +244,8 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
                 SerializedTopics.of(mapping, codec -> codec, codec -> ""),
                 fallback,
                 hasOwnFallback,
-                mapping != null && mapping.usesTypeHeader());
+                mapping != null && mapping.usesTypeHeader(),
+                ignoresTypeHeader);
     }
 
     private void readObject(ObjectInputStream in) throws InvalidObjectException {
@@ -241,7 +260,8 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
             @Nullable SerializedTopics topics,
             @Nullable Fallback<?> fallback,
             boolean hasOwnFallback,
-            boolean usesTypeHeader)
+            boolean usesTypeHeader,
+            boolean ignoresTypeHeader)
             implements Serializable {
 
         private Object readResolve() throws InvalidObjectException {
@@ -250,7 +270,8 @@ public final class WirecordDeserializer<T> implements Deserializer<T>, Serializa
                     SerializedTopics.resolve(topics, unmapped, usesTypeHeader, (mapped, versions) -> mapped),
                     configurable,
                     fallback,
-                    hasOwnFallback);
+                    hasOwnFallback,
+                    ignoresTypeHeader);
         }
     }
 }

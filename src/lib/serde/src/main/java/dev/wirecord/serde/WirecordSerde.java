@@ -80,7 +80,8 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
      * <p>The deserializer selects the configured class that the header names, and never loads a class. It rejects a header that
      * names none of them, or contradicts the topic's own entry. It ignores the header of a value in the fallback format.
      *
-     * <p>An instance from {@code of} also reads this config, if it is configured. Topics whose names end with
+     * <p>Kafka does not configure an instance from {@code of}, so use {@link #withTypeHeader} for one. Without that
+     * method, the instance reads this config if you or a framework call {@link #configure}. Topics whose names end with
      * {@code -changelog} have no header, because Kafka Streams passes the headers of its input record to a state store's serde.
      */
     public static final String VALUE_TYPE_HEADER_CONFIG = "wirecord.value.type.header";
@@ -164,7 +165,22 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
     }
 
     /**
-     * Reads the configs that this class lists. A serde from {@code of} ignores them.
+     * Returns a copy whose serializer writes the {@linkplain #VALUE_TYPE_HEADER_CONFIG type header}, and replaces a copied
+     * one. Use it for values, and never for keys. In Kafka Streams, which copies the headers of each input record to its
+     * output, it is right for every source, sink, repartition topic and state store.
+     *
+     * <p>Its deserializer has one class and does not check the header, because Streams passes the headers of unrelated
+     * records to state stores. The config changes neither of the two.
+     *
+     * @throws IllegalStateException if this serde is not from {@code of}
+     */
+    public WirecordSerde<T> withTypeHeader() {
+        return new WirecordSerde<>(serializer.withTypeHeader(), deserializer.ignoringTypeHeader());
+    }
+
+    /**
+     * Reads the configs that this class lists. A serde from {@code of} reads only {@link #VALUE_TYPE_HEADER_CONFIG}, and one
+     * from {@link #withTypeHeader} reads none.
      *
      * @throws ConfigException if one is missing or invalid
      */

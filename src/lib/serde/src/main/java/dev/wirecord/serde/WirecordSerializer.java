@@ -28,7 +28,10 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
 
     private final boolean configurable;
     private final boolean passesBytesThrough;
+    // From withTypeHeader, which takes the place of the config.
+    private final boolean hasOwnTypeHeader;
     private final transient Warnings warnings = new Warnings();
+    private transient volatile boolean isKey;
     private transient volatile @Nullable ByTopic<ValueEncoder<T>> encoders;
 
     /**
@@ -41,11 +44,19 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
     }
 
     private WirecordSerializer(@Nullable ValueEncoder<T> encoder, boolean passesBytesThrough) {
-        this(encoder == null ? null : ByTopic.forAll(encoder), /* configurable= */ encoder == null, passesBytesThrough);
+        this(
+                encoder == null ? null : ByTopic.forAll(encoder),
+                /* configurable= */ encoder == null,
+                passesBytesThrough,
+                /* hasOwnTypeHeader= */ false);
     }
 
     private WirecordSerializer(
-            @Nullable ByTopic<ValueEncoder<T>> encoders, boolean configurable, boolean passesBytesThrough) {
+            @Nullable ByTopic<ValueEncoder<T>> encoders,
+            boolean configurable,
+            boolean passesBytesThrough,
+            boolean hasOwnTypeHeader) {
+        this.hasOwnTypeHeader = hasOwnTypeHeader;
         this.configurable = configurable;
         this.passesBytesThrough = passesBytesThrough;
         this.encoders = encoders;
@@ -119,6 +130,19 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
         return new WirecordSerializer<>(ValueEncoder.of(codec, version), /* passesBytesThrough= */ false);
     }
 
+    /** Returns a copy that writes the type header without the config. */
+    WirecordSerializer<T> withTypeHeader() {
+        if (configurable) {
+            throw new IllegalStateException("withTypeHeader requires a serde from WirecordSerde.of; for one that is"
+                    + " created from configs, set " + WirecordSerde.VALUE_TYPE_HEADER_CONFIG + "=true");
+        }
+        return new WirecordSerializer<>(
+                Objects.requireNonNull(encoders).withTypeHeader(true),
+                /* configurable= */ false,
+                passesBytesThrough,
+                /* hasOwnTypeHeader= */ true);
+    }
+
     /**
      * Reads the class, topics and version configs that {@link WirecordSerde} lists. A serializer from {@code of} reads only
      * {@link WirecordSerde#VALUE_TYPE_HEADER_CONFIG}.
@@ -128,7 +152,9 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
         ByTopic<ValueEncoder<T>> mapping = configurable ? new SerdeConfigs(configs, isKey).encoders() : encoders;
-        encoders = Objects.requireNonNull(mapping).withTypeHeader(TypeHeader.isEnabled(configs, isKey));
+        boolean usesTypeHeader = hasOwnTypeHeader ? !isKey : TypeHeader.isEnabled(configs, isKey);
+        this.isKey = isKey;
+        encoders = Objects.requireNonNull(mapping).withTypeHeader(usesTypeHeader);
     }
 
     /**
@@ -218,6 +244,12 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
         byte[] bytes = encoder.encode(data);
         if (TypeHeader.appliesTo(mapping, topic) && headers != null) {
             TypeHeader.write(headers, encoder.typeName());
+        } else if (encoder.isByName() && !isKey) {
+            // The header is not removed, because an instance that was never configured may be a key's serializer.
+            String name = TypeHeader.read(topic, headers);
+            if (name != null && !name.equals(encoder.typeName())) {
+                warnings.once("type header", () -> TypeHeader.notReplaced(topic, name, encoder, configurable));
+            }
         }
         return bytes;
     }
@@ -231,7 +263,8 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
                 configurable,
                 passesBytesThrough,
                 SerializedTopics.of(mapping, ValueEncoder::codec, ValueEncoder::versions),
-                mapping != null && mapping.usesTypeHeader());
+                mapping != null && mapping.usesTypeHeader(),
+                hasOwnTypeHeader);
     }
 
     private void readObject(ObjectInputStream in) throws InvalidObjectException {
@@ -245,7 +278,8 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
             boolean configurable,
             boolean passesBytesThrough,
             @Nullable SerializedTopics topics,
-            boolean usesTypeHeader)
+            boolean usesTypeHeader,
+            boolean hasOwnTypeHeader)
             implements Serializable {
 
         private Object readResolve() throws InvalidObjectException {
@@ -254,7 +288,8 @@ public final class WirecordSerializer<T> implements Serializer<T>, Serializable 
                 return new WirecordSerializer<>(
                         SerializedTopics.resolve(topics, unmapped, usesTypeHeader, ValueEncoder::of),
                         configurable,
-                        passesBytesThrough);
+                        passesBytesThrough,
+                        hasOwnTypeHeader);
             } catch (RuntimeException e) {
                 InvalidObjectException error =
                         new InvalidObjectException("cannot restore a WirecordSerializer: " + e.getMessage());

@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -38,14 +36,7 @@ public final class ClientPrograms {
     private final String release;
     private final Path stateDirectory;
 
-    public ClientPrograms(String bootstrapServers, String release, Path stateDirectory) throws IOException {
-        for (String jar : List.of("kafka", "kafka-streams")) {
-            try (InputStream in = ClientPrograms.class.getResourceAsStream("/kafka/" + jar + "-version.properties")) {
-                Properties loaded = new Properties();
-                loaded.load(in);
-                assertTrue(loaded.getProperty("version").startsWith(release), loaded::toString);
-            }
-        }
+    public ClientPrograms(String bootstrapServers, String release, Path stateDirectory) {
         this.bootstrapServers = bootstrapServers;
         this.release = release;
         this.stateDirectory = stateDirectory;

@@ -1,6 +1,7 @@
 package dev.wirecord.serde;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -167,9 +168,9 @@ class TypeHeaderTest {
         Files.writeString(
                 directory.resolve("Payment.json"), SchemaPrinter.print(TypeHeaderTest_PaymentCodec.INSTANCE.schema()));
         Class<?> copy = Generation.compile(directory.resolve("copy"), "Charge", """
-                @KafkaEvent(byName = true, copyOf = "Payment.json")
-                public record Charge(String saleId) {}
-                """, "-Awirecord.schemas=" + directory);
+            @KafkaEvent(byName = true, copyOf = "Payment.json")
+            public record Charge(String saleId) {}
+            """, "-Awirecord.schemas=" + directory);
         configs.remove("wirecord.value.topics");
         configs.put("wirecord.value.class", copy);
         Headers headers = typed();
@@ -196,6 +197,124 @@ class TypeHeaderTest {
 
         assertEquals(
                 SALE, deserializer().deserialize("sales", headers, serializer().serialize("sales", headers, SALE)));
+    }
+
+    @Test
+    void aSecondCopiedHeaderIsRemovedAlthoughTheFirstIsRight() {
+        Headers headers = typed("Payment", "Sale");
+
+        serializer().serialize("payments", headers, PAYMENT);
+
+        assertEquals(typed("Payment"), headers);
+    }
+
+    @Test
+    void theLastOfSeveralHeadersCounts() {
+        assertEquals(PAYMENT, deserializer().deserialize("later", typed("Sale", "Payment"), PAYMENT_BYTES));
+    }
+
+    @Test
+    void aRejectionNamesItsCauses() {
+        assertRejected(
+                () -> deserializer().deserialize("sales", typed("Payment"), PAYMENT_BYTES),
+                "copied from another record",
+                "withTypeHeader()",
+                "renamed",
+                "copyOf");
+    }
+
+    @Test
+    void aRenamedEventKeepsItsHeaderWithTheNameAttribute(@TempDir Path directory) throws Exception {
+        configs.remove("wirecord.value.topics");
+        configs.put("wirecord.value.class", Generation.compile(directory.resolve("renamed"), "Charge", """
+            @KafkaEvent(byName = true, name = "Payment")
+            public record Charge(String saleId) {}
+            """));
+
+        assertEquals(
+                "17",
+                Generation.get(deserializer().deserialize("payments", typed("Payment"), PAYMENT_BYTES), "saleId"));
+    }
+
+    @Test
+    void aSerdeFromCodeAcceptsNullConfigs() {
+        WirecordSerde<Payment> serde = WirecordSerde.of(Payment.class);
+
+        serde.configure(null, false);
+
+        assertEquals(PAYMENT, serde.deserializer().deserialize("payments", PAYMENT_BYTES));
+    }
+
+    @Test
+    void withTypeHeaderWritesTheHeaderAndDoesNotCheckIt() throws Exception {
+        WirecordSerde<Payment> original = WirecordSerde.of(Payment.class).withTypeHeader();
+
+        for (Map<String, ?> later : List.<Map<String, ?>>of(Map.of(), Map.of(ENABLED, true), Map.of(ENABLED, false))) {
+            WirecordSerde<Payment> configured = serializedCopy(original);
+            configured.configure(later, false);
+            for (WirecordSerde<Payment> serde : List.of(original, serializedCopy(original), configured)) {
+                Headers headers = typed("Sale");
+                assertEquals(PAYMENT, serde.deserializer().deserialize("payments", headers, PAYMENT_BYTES));
+                assertArrayEquals(PAYMENT_BYTES, serde.serializer().serialize("payments", headers, PAYMENT));
+                assertEquals(typed("Payment"), headers);
+            }
+        }
+    }
+
+    @Test
+    void withTypeHeaderLeavesTheOriginalAndKeysAlone() {
+        WirecordSerde<Payment> original = WirecordSerde.of(Payment.class);
+        WirecordSerde<Payment> keys = original.withTypeHeader();
+        keys.configure(Map.of(), true);
+        Headers headers = typed();
+
+        original.serializer().serialize("payments", headers, PAYMENT);
+        keys.serializer().serialize("payments", headers, PAYMENT);
+
+        assertEquals(typed(), headers);
+    }
+
+    @Test
+    void withTypeHeaderRejectsASerdeFromConfigs() {
+        String message = assertThrows(IllegalStateException.class, new WirecordSerde<>()::withTypeHeader)
+                .getMessage();
+
+        assertTrue(message.contains(ENABLED + "=true"), message);
+    }
+
+    @Test
+    void aHeaderOfAnotherEventStaysAndIsLoggedOnce() {
+        WirecordSerializer<Payment> fromCode = WirecordSerializer.of(Payment.class);
+        configs.remove(ENABLED);
+        Headers headers = typed("Sale");
+
+        try (CapturedLog log = new CapturedLog(WirecordSerde.class)) {
+            fromCode.serialize("payments", headers, PAYMENT);
+            fromCode.serialize("other", headers, PAYMENT);
+            serializer().serialize("payments", headers, PAYMENT);
+
+            assertEquals(typed("Sale"), headers);
+            assertEquals(2, log.lines().size(), log.lines()::toString);
+            assertTrue(log.lines().get(0).matches("WARNING .*holds Payment.*names Sale.*withTypeHeader\\(\\).*"));
+            assertTrue(log.lines().get(1).contains(ENABLED + "=true"));
+        }
+    }
+
+    @Test
+    void nothingIsLoggedForItsOwnHeaderAStoreOrAKey() {
+        WirecordSerializer<Payment> values = WirecordSerializer.of(Payment.class);
+        WirecordSerializer<Payment> keys = WirecordSerializer.of(Payment.class);
+        keys.configure(configs, true);
+
+        try (CapturedLog log = new CapturedLog(WirecordSerde.class)) {
+            values.serialize("payments", typed("Payment"), PAYMENT);
+            values.serialize("app-totals-changelog", typed("Sale"), PAYMENT);
+            keys.serialize("payments", typed("Sale"), PAYMENT);
+            WirecordSerializer.of(CustomerKey.class, "0+")
+                    .serialize("sales", typed("Sale"), new CustomerKey((short) 1, 7));
+
+            assertEquals(List.of(), log.lines());
+        }
     }
 
     @Test
@@ -238,19 +357,21 @@ class TypeHeaderTest {
         assertThrows(ConfigException.class, this::deserializer);
     }
 
-    @Test
     @SuppressWarnings("unchecked") // The copy has the type of the original.
-    void aSerdeFromCodeAndItsSerializedCopyUseTheHeader() throws Exception {
-        WirecordSerde<Sale> original = WirecordSerde.of(Sale.class);
-        original.configure(Map.of(ENABLED, true), false);
+    private static <T> WirecordSerde<T> serializedCopy(WirecordSerde<T> original) throws Exception {
         ByteArrayOutputStream stream = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(stream)) {
             out.writeObject(original);
         }
-        var copy = (WirecordSerde<Sale>)
-                new ObjectInputStream(new ByteArrayInputStream(stream.toByteArray())).readObject();
+        return (WirecordSerde<T>) new ObjectInputStream(new ByteArrayInputStream(stream.toByteArray())).readObject();
+    }
 
-        for (WirecordSerde<Sale> serde : List.of(original, copy)) {
+    @Test
+    void aSerdeFromCodeAndItsSerializedCopyUseTheHeader() throws Exception {
+        WirecordSerde<Sale> original = WirecordSerde.of(Sale.class);
+        original.configure(Map.of(ENABLED, true), false);
+
+        for (WirecordSerde<Sale> serde : List.of(original, serializedCopy(original))) {
             Headers headers = typed("Payment");
             serde.serializer().serialize("sales", headers, SALE);
             assertEquals(typed("Sale"), headers);
