@@ -33,6 +33,7 @@ final class ConverterConfig {
     private static final String TIME_PRECISION = "time.precision";
     private static final String KEEP_UNKNOWN_TAGS = "keep.unknown.tags";
     private static final String SEALED_DISCRIMINATOR = "sealed.discriminator";
+    private static final String TYPE_HEADER = "type.header";
     private static final String MAP_FORMAT = "map.format";
     private static final String VERSION_COUNTS_TAGS = "schema.version.counts.tags";
 
@@ -66,15 +67,22 @@ final class ConverterConfig {
                         null,
                         Importance.MEDIUM,
                         "The version range that a source writes, such as 1+ or 1-2. Each value gets the lowest version"
-                                + " that loses nothing. The default is 1+ for a @KafkaEvent, and otherwise all versions."
-                                + " An open range excludes a draft version.")
+                            + " that loses nothing. The default is 1+ for a @KafkaEvent, and otherwise all versions."
+                            + " An open range excludes a draft version.")
                 .define(
                         VERSION_COUNTS_TAGS,
                         ConfigDef.Type.BOOLEAN,
                         false,
                         Importance.HIGH,
-                        "Whether a new tagged field or sealed case raises the version of a sink's Connect schema. Without"
-                                + " it, a sink that projects records onto its last schema drops such a field.")
+                        "Whether a new tagged field or sealed case raises the version of a sink's Connect schema."
+                                + " Without it, a sink that projects records onto its last schema drops such a field.")
+                .define(
+                        TYPE_HEADER,
+                        ConfigDef.Type.BOOLEAN,
+                        false,
+                        Importance.HIGH,
+                        "Whether values have the header wirecord.value.type. A sink then rejects a record whose header"
+                            + " names another event than its schema, and a source writes the header. Keys ignore it.")
                 .define(
                         DECIMAL_SCALE,
                         ConfigDef.Type.INT,
@@ -90,8 +98,8 @@ final class ConverterConfig {
                         ConfigDef.ValidString.in("nanos", "millis"),
                         Importance.MEDIUM,
                         "With millis, a sink gets exact instants, local date-times and local times as Timestamp and"
-                                + " Time, truncated to milliseconds. With nanos, it gets ISO 8601 strings. With millis, a"
-                                + " source's time is also truncated if its field holds only milliseconds.")
+                            + " Time, truncated to milliseconds. With nanos, it gets ISO 8601 strings. With millis, a"
+                            + " source's time is also truncated if its field holds only milliseconds.")
                 .define(
                         SEALED_DISCRIMINATOR,
                         ConfigDef.Type.STRING,
@@ -114,8 +122,9 @@ final class ConverterConfig {
                         "__debezium-heartbeat.*",
                         ConverterConfig::validatePattern,
                         Importance.LOW,
-                        "A regular expression for the topics on which a source writes its connector's own records, such"
-                                + " as heartbeats and schema changes. They are written as plain JSON. It cannot be set for one topic.")
+                        "A regular expression for the topics on which a source writes its connector's own records,"
+                                + " such as heartbeats and schema changes. They are written as plain JSON. It cannot be"
+                                + " set for one topic.")
                 .define(
                         KEEP_UNKNOWN_TAGS,
                         ConfigDef.Type.BOOLEAN,
@@ -185,6 +194,10 @@ final class ConverterConfig {
 
     boolean versionCountsTags() {
         return values.get(VERSION_COUNTS_TAGS) instanceof Boolean counts && counts;
+    }
+
+    boolean usesTypeHeader() {
+        return values.get(TYPE_HEADER) instanceof Boolean uses && uses;
     }
 
     boolean keepsUnknownTags() {

@@ -9,10 +9,14 @@ import dev.wirecord.json.internal.JsonSource;
 import dev.wirecord.json.internal.JsonStyle;
 import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.MissingFields;
+import dev.wirecord.logical.TypeHeaders;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Objects;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
@@ -23,6 +27,7 @@ final class MessageConverter {
 
     private final MessageSchema message;
     private final Versions writeVersions;
+    private final byte @Nullable [] typeHeader;
     private final Mapping mapping;
     private final SourceValues source;
     private final SourceValues copySource;
@@ -32,12 +37,33 @@ final class MessageConverter {
     MessageConverter(ConverterConfig config) {
         message = config.loadSchema();
         writeVersions = config.versions(message);
+        typeHeader = config.usesTypeHeader() ? TypeHeaders.value(message) : null;
         mapping = new SinkMappings(message, config).body();
         MessageForms forms = new MessageForms(message);
         source = new SourceValues(forms, config, /* isCopy= */ false);
         copySource = new SourceValues(forms, config, /* isCopy= */ true);
         decoder = new BodyDecoder(forms, JsonStyle.WIRE);
         encoder = new BodyEncoder(forms, MissingFields.VERSIONED);
+    }
+
+    /** Rejects a value whose type header names another event, if the config enables the header. */
+    void checkTypeHeader(String topic, Headers headers) {
+        Header header = typeHeader == null ? null : headers.lastHeader(TypeHeaders.KEY);
+        if (header != null && !Arrays.equals(typeHeader, header.value())) {
+            TypeHeaders.mismatch(message, TypeHeaders.name(topic, header.value()))
+                    .ifPresent(mismatch -> {
+                        throw new IllegalArgumentException(
+                                mismatch + "; the topic needs another schema file, or the header was"
+                                        + " copied from another record, or the event was renamed");
+                    });
+        }
+    }
+
+    /** Sets the type header and replaces any copied one, if the config enables the header. */
+    void writeTypeHeader(String topic, Headers headers) {
+        if (typeHeader != null && TypeHeaders.appliesTo(topic)) {
+            headers.remove(TypeHeaders.KEY).add(TypeHeaders.KEY, typeHeader.clone());
+        }
     }
 
     SchemaAndValue deserialize(byte[] stored) {

@@ -4,6 +4,7 @@ import dev.wirecord.json.internal.VisibleText;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.components.Versioned;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class WirecordConverter implements Converter, Versioned {
 
     private volatile @Nullable TopicConverters converters;
-    private volatile String subject = "value";
+    private volatile boolean isKey;
 
     /** Creates a converter that must be configured before use. */
     public WirecordConverter() {}
@@ -45,7 +46,7 @@ public final class WirecordConverter implements Converter, Versioned {
      */
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
-        subject = isKey ? "key" : "value";
+        this.isKey = isKey;
         converters = new TopicConverters(configs);
     }
 
@@ -81,8 +82,24 @@ public final class WirecordConverter implements Converter, Versioned {
             String hint = DebeziumTypes.isHeartbeat(schema)
                     ? jsonTopicsHint("heartbeats")
                     : DebeziumTypes.isSchemaChange(schema) ? jsonTopicsHint("schema changes") : "";
-            throw failure("Failed to serialize the " + subject + " for topic " + topic + hint, e);
+            throw failure("Failed to serialize the " + subject() + " for topic " + topic + hint, e);
         }
+    }
+
+    /**
+     * Serializes as {@link #fromConnectData(String, Schema, Object)} does. With {@code type.header}, it also sets the type header
+     * of a value.
+     *
+     * @throws DataException if the value does not match the message
+     */
+    @Override
+    public byte @Nullable [] fromConnectData(
+            String topic, @Nullable Headers headers, @Nullable Schema schema, @Nullable Object value) {
+        byte[] bytes = fromConnectData(topic, schema, value);
+        if (bytes != null && headers != null && !isKey && !converters().isJson(topic)) {
+            converters().get(topic).writeTypeHeader(topic, headers);
+        }
+        return bytes;
     }
 
     /**
@@ -98,11 +115,33 @@ public final class WirecordConverter implements Converter, Versioned {
      */
     @Override
     public SchemaAndValue toConnectData(String topic, byte @Nullable [] value) {
-        try {
-            return value == null ? SchemaAndValue.NULL : converters().get(topic).deserialize(value);
-        } catch (RuntimeException e) {
-            throw failure("Failed to deserialize the " + subject + " from topic " + topic, e);
+        return toConnectData(topic, null, value);
+    }
+
+    /**
+     * Deserializes as {@link #toConnectData(String, byte[])} does. With {@code type.header}, it first checks the type header of
+     * a value, if the record has one.
+     *
+     * @throws DataException if the header names another event, or the bytes are not a valid value of the message
+     */
+    @Override
+    public SchemaAndValue toConnectData(String topic, @Nullable Headers headers, byte @Nullable [] value) {
+        if (value == null) {
+            return SchemaAndValue.NULL;
         }
+        try {
+            MessageConverter converter = converters().get(topic);
+            if (headers != null && !isKey) {
+                converter.checkTypeHeader(topic, headers);
+            }
+            return converter.deserialize(value);
+        } catch (RuntimeException e) {
+            throw failure("Failed to deserialize the " + subject() + " from topic " + topic, e);
+        }
+    }
+
+    private String subject() {
+        return isKey ? "key" : "value";
     }
 
     private static String jsonTopicsHint(String content) {

@@ -17,6 +17,11 @@ abstract class Format {
         return bytes == null ? "null" : printContent(bytes);
     }
 
+    /** Prints a value whose type header has a name, or null. A format without a schema ignores it. */
+    String print(byte @Nullable [] bytes, @Nullable String typeName) {
+        return print(bytes);
+    }
+
     final byte @Nullable [] parse(JsonNode json) {
         return json.isNull() ? null : ConsoleLines.rawBytes(json).orElseGet(() -> parseContent(json));
     }

@@ -1,6 +1,7 @@
 package dev.wirecord.console;
 
 import dev.wirecord.json.internal.ConsoleLines;
+import dev.wirecord.logical.TypeHeaders;
 import java.util.StringJoiner;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -11,6 +12,7 @@ final class LinePrinter {
     private final Format keys;
     private final Format values;
     private final Format headerValues = new TextFormat();
+    private final boolean usesTypeHeader;
     private final boolean printPartition;
     private final boolean printOffset;
     private final boolean printTimestamp;
@@ -20,6 +22,7 @@ final class LinePrinter {
     LinePrinter(ConsoleConfig config) {
         keys = config.format("key");
         values = config.format("value");
+        usesTypeHeader = config.flag("type.header", false);
         printPartition = config.flag("print.partition", false);
         printOffset = config.flag("print.offset", false);
         printTimestamp = config.flag("print.timestamp", false);
@@ -28,7 +31,9 @@ final class LinePrinter {
     }
 
     String print(ConsumerRecord<byte[], byte[]> record) {
-        String value = values.print(record.value());
+        Header type = usesTypeHeader ? record.headers().lastHeader(TypeHeaders.KEY) : null;
+        String value =
+                values.print(record.value(), type == null ? null : TypeHeaders.name(record.topic(), type.value()));
         if (!(printPartition || printOffset || printTimestamp || printHeaders || printKey)) {
             return value;
         }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code print.key}, {@code print.headers}, {@code print.timestamp}, {@code print.partition} and
  *       {@code print.offset} print an envelope with that member and the value, if they are {@code true}. A key schema
  *       turns on {@code print.key}.
+ *   <li>If {@code type.header} is {@code true}, a value is unreadable if its header {@code wirecord.value.type} names
+ *       another event than the schema.
  * </ul>
  *
  * <p>The formatter and the reader ignore properties that they do not know, so one file can configure both.
