@@ -10,9 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param keySchema the schema of the keys, or null
  * @param valueSchema the schema of the values, or null
  * @param fallback handles the keys or values that have no schema
+ * @param typeMismatch how the type header of one record contradicts the schema of the values, or empty
  */
 record CustomRecords(
-        @Nullable MessageSchema keySchema, @Nullable MessageSchema valueSchema, RecordContents fallback)
+        @Nullable MessageSchema keySchema,
+        @Nullable MessageSchema valueSchema,
+        RecordContents fallback,
+        String typeMismatch)
         implements RecordContents {
 
     @Override

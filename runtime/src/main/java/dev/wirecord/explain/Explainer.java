@@ -55,6 +55,7 @@ public final class Explainer {
                 Objects.requireNonNull(limits, "limits"),
                 Objects.requireNonNull(decompression, "decompression"),
                 Integer.MAX_VALUE,
+                null,
                 null));
     }
 
@@ -93,6 +94,21 @@ public final class Explainer {
             Function<String, Optional<MessageSchema>> keys, Function<String, Optional<MessageSchema>> values) {
         return new Explainer(settings.withRecordSchemas(
                 new RecordSchemas(Objects.requireNonNull(keys, "keys"), Objects.requireNonNull(values, "values"))));
+    }
+
+    /**
+     * Returns an explainer that decodes a record value with the schema that its header {@code wirecord.value.type} names, in
+     * the way of {@link #withRecordSchemas}. Like the serde, it ignores the header in topics whose names end with {@code
+     * -changelog}.
+     *
+     * <p>A schema from {@link #withRecordSchemas} takes precedence. If the header contradicts it, the value's node has an empty
+     * {@link NodeKind#PART} child named {@code typeMismatch}, whose note describes that. {@link #value} returns the same text as
+     * the note of its root.
+     *
+     * @param schemas returns the schema for the name in a header, if there is one; the name is untrusted input
+     */
+    public Explainer withTypeHeader(Function<String, Optional<MessageSchema>> schemas) {
+        return new Explainer(settings.withHeaderSchemas(Objects.requireNonNull(schemas, "schemas")));
     }
 
     /**

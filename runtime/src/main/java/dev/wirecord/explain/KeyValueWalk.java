@@ -40,6 +40,7 @@ final class KeyValueWalk {
             int end = in.offset();
             int start = end - value.remaining();
             show(contents.value(keyReader(), insides.reader(start, end)), contents.valueSchema(), value, start, end);
+            TypedRecords.addMismatch(tree, contents.typeMismatch(), end);
         }
         tree.end(in.offset());
     }

@@ -1,6 +1,7 @@
 package dev.wirecord.explain;
 
 import dev.wirecord.io.ByteReader;
+import dev.wirecord.record.Record;
 import dev.wirecord.schema.MessageSchema;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,21 @@ interface RecordContents {
     /** Returns the schema that the caller declared for all values, or null. */
     default @Nullable MessageSchema valueSchema() {
         return null;
+    }
+
+    /** Returns how the record's type header contradicts {@link #valueSchema}, or an empty string. */
+    default String typeMismatch() {
+        return "";
+    }
+
+    /** Returns the contents of one record, which may depend on its headers. */
+    default RecordContents of(Record record) {
+        return this;
+    }
+
+    /** Returns the contents of the record whose key is next in the reader, without moving it. */
+    default RecordContents of(ByteReader fromKey) {
+        return this;
     }
 
     /**

@@ -13,6 +13,6 @@ record RecordSchemas(Function<String, Optional<MessageSchema>> keys, Function<St
         String nameOrId = topic instanceof UUID id ? Uuids.toBase64(id) : topic.toString();
         MessageSchema key = keys.apply(nameOrId).orElse(null);
         MessageSchema value = values.apply(nameOrId).orElse(null);
-        return key == null && value == null ? builtIn : new CustomRecords(key, value, builtIn);
+        return key == null && value == null ? builtIn : new CustomRecords(key, value, builtIn, "");
     }
 }

@@ -65,7 +65,7 @@ final class RecordWalk {
         parts.end();
         parts.varlong("timestampDelta", "timestamp, relative to baseTimestamp");
         parts.varint("offsetDelta", "offset, relative to baseOffset");
-        KeyValueWalk content = new KeyValueWalk(insides, tree, contents, LengthPrefix.VARINT);
+        KeyValueWalk content = new KeyValueWalk(insides, tree, contents.of(body), LengthPrefix.VARINT);
         content.key(body);
         content.value(body);
         new HeadersWalk(tree, body).run();

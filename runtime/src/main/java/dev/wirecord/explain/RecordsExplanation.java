@@ -38,13 +38,36 @@ final class RecordsExplanation {
     }
 
     Optional<MessageTree> value(Record record) {
-        RecordContents contents = contents(record);
+        RecordContents contents = contents(record).of(record);
         return contents == RecordContents.ANYTHING || record.value() == null
                 ? Optional.empty()
                 : explain(
-                        contents.value(reader(record.key()), reader(record.value())),
-                        contents.valueSchema(),
-                        record.value());
+                                contents.value(reader(record.key()), reader(record.value())),
+                                contents.valueSchema(),
+                                record.value())
+                        .map(tree -> withNote(tree, contents.typeMismatch()));
+    }
+
+    private static MessageTree withNote(MessageTree tree, String note) {
+        if (note.isEmpty()) {
+            return tree;
+        }
+        MessageNode root = tree.root();
+        MessageNode noted = new MessageNode(
+                root.kind(),
+                root.name(),
+                root.type(),
+                root.path(),
+                root.offset(),
+                root.size(),
+                root.value(),
+                root.text(),
+                note,
+                root.schema(),
+                root.failure(),
+                root.children(),
+                root.decompressed());
+        return new MessageTree(noted, tree.bytes(), tree.schema(), tree.version(), tree.failure());
     }
 
     private RecordContents contents(Record record) {

@@ -116,7 +116,7 @@ public final class TextRenderer {
     /** An error is never cut; it takes the place of what the field would have been for. */
     private static String note(MessageNode node) {
         if (node.failure() == null) {
-            return DecodeError.is(node) ? node.note() : cut(node.note());
+            return DecodeError.is(node) || TypedRecords.isMismatch(node) ? node.note() : cut(node.note());
         }
         Failure failure = node.failure();
         return "error at " + new Failure("", failure.offset(), failure.reason(), failure.remaining());

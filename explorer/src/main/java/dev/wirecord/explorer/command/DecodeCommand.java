@@ -13,6 +13,7 @@ import dev.wirecord.explorer.command.option.NamesOption;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.Recognition;
+import dev.wirecord.explorer.input.detect.ValueTags;
 import dev.wirecord.explorer.json.JsonDecoder;
 import dev.wirecord.explorer.json.JsonTexts;
 import dev.wirecord.explorer.json.NumbersForm;
@@ -20,21 +21,17 @@ import dev.wirecord.explorer.json.RecordsForm;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.values.ValuePrinter;
 import dev.wirecord.explorer.values.ValueSplitter;
-import dev.wirecord.io.ByteReader;
 import dev.wirecord.json.internal.BodyDecoder;
 import dev.wirecord.json.internal.JsonStyle;
 import dev.wirecord.json.internal.MessageForms;
-import dev.wirecord.logical.NamedValues;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -126,7 +123,9 @@ public final class DecodeCommand implements Callable<Integer> {
             String judgement = found.isGuess() ? "are " : "are not valid as ";
             err.println("wirecord: the bytes " + judgement + found.name() + failure);
             found.advice().forEach(err::println);
-            listTags(given.bytes(), err);
+            if (found.tree() != null) {
+                ValueTags.list(given.bytes()).forEach(err::println);
+            }
             return ExitCodes.WRONG;
         }
         MessageTree tree = found.tree();
@@ -136,24 +135,11 @@ public final class DecodeCommand implements Callable<Integer> {
         if (isData) {
             found.advice().forEach(err::println);
         }
+        message.warnIfInferred(found);
         sayWhatIsLeftOut(tree, isData ? tree.root().size() : given.bytes().length, err);
         warnAboutNextFrame(frames, err);
         spec.commandLine().getOut().println(JsonTexts.print(toJson(tree)));
         return ExitCodes.SOUND;
-    }
-
-    /** Lists the fields of a value by name, which needs no schema. A newline may follow it, as kcat appends one. */
-    private static void listTags(byte[] value, PrintWriter err) {
-        int newline = value.length > 0 && value[value.length - 1] == '\n' ? 1 : 0;
-        IntStream.of(value.length, value.length - newline)
-                .filter(end -> end > Short.BYTES)
-                .mapToObj(end -> ByteReader.of(ByteBuffer.wrap(value, Short.BYTES, end - Short.BYTES)))
-                .flatMap(body -> NamedValues.fields(body).stream())
-                .findFirst()
-                .ifPresent(fields -> {
-                    err.println("The bytes have the layout of an event by name, with these fields:");
-                    fields.forEach((tag, size) -> err.println("  tag " + tag + ", size " + size));
-                });
     }
 
     /** Reports a faulty response after the request. Only the first frame is decoded, so the exit code stays 0. */

@@ -178,5 +178,7 @@ final class AnswerParts {
         Optional<MessageNode> error = content.child("decodeError");
         parts.add(error.isPresent() ? scalar(content.name(), content) : part(content.name(), content));
         error.ifPresent(reason -> parts.add(Part.error(content.name() + "Error", VisibleText.of(reason.note()))));
+        content.child("typeMismatch")
+                .ifPresent(mismatch -> parts.add(Part.error(mismatch.name(), VisibleText.of(mismatch.note()))));
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
+import dev.wirecord.logical.TypeHeaders;
 import dev.wirecord.record.ControlType;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
@@ -33,7 +34,9 @@ final class RecordJson {
         json.put("offset", record.offset());
         json.put("timestamp", record.timestamp() < 0 ? null : record.timestamp());
         put(json, "key", explainer.key(record, topic), record.key());
-        put(json, "value", explainer.value(record, topic), record.value());
+        Optional<MessageTree> value = explainer.value(record, topic);
+        put(json, "value", value, record.value());
+        value.ifPresent(tree -> addTypeHeaderMembers(json, record, tree));
         ArrayNode headers = json.putArray("headers");
         record.headers().forEach(header -> {
             ObjectNode one = headers.addObject().put("key", header.key());
@@ -48,6 +51,17 @@ final class RecordJson {
                 .put("sequence", record.sequence())
                 .put("transactional", batch.isTransactional())
                 .put("control", batch.isControl() ? controlType(record).name() : null);
+    }
+
+    private static void addTypeHeaderMembers(ObjectNode json, Record record, MessageTree value) {
+        // A header decodes a value without any option, and scripts that read its bytes must still find them.
+        if (value.isSound()
+                && record.headers().stream().anyMatch(header -> header.key().equals(TypeHeaders.KEY))) {
+            json.put("valueBase64", ContentText.copy(record.value()));
+        }
+        if (!value.root().note().isEmpty()) {
+            json.put("typeMismatch", value.root().note());
+        }
     }
 
     /** What a control record is about. */

@@ -114,10 +114,14 @@ final class RecordLines {
             return ContentText.of(bytes, whole);
         }
         MessageTree tree = message.get();
-        return tree.isSound()
+        String content = tree.isSound()
                 ? message(tree)
-                : ContentText.of(bytes, whole) + " ("
-                        + VisibleText.of(tree.failure().reason()) + ")";
+                : ContentText.of(bytes, whole) + remark(tree.failure().reason());
+        return content + remark(tree.root().note());
+    }
+
+    private static String remark(String text) {
+        return text.isEmpty() ? "" : " (" + VisibleText.of(text) + ")";
     }
 
     private String message(MessageTree tree) {

@@ -215,7 +215,7 @@ public final class StoredFiles {
             sentence = topic.map(StoredFiles::readAs).orElse(sentence);
         }
         report.begin(name, sentence);
-        listing(topic.orElse("")).list(file, FileKind.baseOffset(file));
+        listing(topic.or(() -> own).orElse("")).list(file, FileKind.baseOffset(file));
     }
 
     private static String readAs(String topic) {

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.storage;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.schema.MessageSchema;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ public final class TopicMessages {
 
     private final Map<String, MessageSchema> keys;
     private final Map<String, MessageSchema> values;
+    private final HeaderSchemas headerSchemas;
     private final Set<String> topics = new TreeSet<>();
     private final Map<String, String> namesById = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<String, String> idsByName = new LinkedHashMap<>(16, 0.75f, true);
@@ -30,6 +32,12 @@ public final class TopicMessages {
 
     /** Creates the mapping from the schemas of keys and of values, by topic. */
     public TopicMessages(Map<String, MessageSchema> keys, Map<String, MessageSchema> values) {
+        this(keys, values, CodecRegistry.of());
+    }
+
+    /** Creates a mapping in which a type header also selects among the custom messages of a registry. */
+    public TopicMessages(Map<String, MessageSchema> keys, Map<String, MessageSchema> values, CodecRegistry registry) {
+        this.headerSchemas = new HeaderSchemas(registry);
         this.keys = Map.copyOf(keys);
         this.values = Map.copyOf(values);
         topics.addAll(keys.keySet());
@@ -37,16 +45,17 @@ public final class TopicMessages {
         unseen = new TreeSet<>(topics);
     }
 
-    /** Returns a mapping without topics. */
+    /** Returns a mapping without topics or schemas. */
     public static TopicMessages none() {
         return new TopicMessages(Map.of(), Map.of());
     }
 
-    /** Returns an explainer that also decodes these topics. */
+    /** Returns an explainer that also decodes these topics, and any other value by its type header. */
     public Explainer applyTo(Explainer explainer) {
+        Explainer typed = explainer.withTypeHeader(headerSchemas::find);
         return isEmpty()
-                ? explainer
-                : explainer.withRecordSchemas(topic -> schema(keys, topic), topic -> schema(values, topic));
+                ? typed
+                : typed.withRecordSchemas(topic -> schema(keys, topic), topic -> schema(values, topic));
     }
 
     /** Returns a warning for each requested topic that has not occurred so far. */

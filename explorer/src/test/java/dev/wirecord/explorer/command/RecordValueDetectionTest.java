@@ -11,6 +11,7 @@ import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.input.detect.VersionPrefix;
 import dev.wirecord.explorer.site.Site;
 import dev.wirecord.schema.MessageType;
+import dev.wirecord.support.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks record keys and values that are given without the name of their message. */
@@ -40,9 +42,9 @@ class RecordValueDetectionTest {
 
     private void schema(String name, String versions, String flexible, String type) throws IOException {
         Files.writeString(schemas.resolve(name + ".json"), """
-                {"type": "data", "name": "%s", "validVersions": "%s", "flexibleVersions": "%s",
-                 "fields": [{"name": "Id", "type": "%s", "versions": "0+"}]}
-                """.formatted(name, versions, flexible, type));
+            {"type": "data", "name": "%s", "validVersions": "%s", "flexibleVersions": "%s",
+             "fields": [{"name": "Id", "type": "%s", "versions": "0+"}]}
+            """.formatted(name, versions, flexible, type));
     }
 
     private Run run(String command, String input) {
@@ -95,10 +97,10 @@ class RecordValueDetectionTest {
 
     private void eventByName(String name, String field, int tag) throws IOException {
         Files.writeString(schemas.resolve(name + ".json"), """
-                {"type": "data", "name": "%s", "validVersions": "1", "flexibleVersions": "0+",
-                 "fields": [{"name": "%s", "type": "string", "versions": "0+", "nullableVersions": "0+",
-                             "taggedVersions": "0+", "tag": %d, "default": "null"}]}
-                """.formatted(name, field, tag));
+            {"type": "data", "name": "%s", "validVersions": "1", "flexibleVersions": "0+",
+             "fields": [{"name": "%s", "type": "string", "versions": "0+", "nullableVersions": "0+",
+                         "taggedVersions": "0+", "tag": %d, "default": "null"}]}
+            """.formatted(name, field, tag));
     }
 
     @Test
@@ -122,6 +124,52 @@ class RecordValueDetectionTest {
                         "  tag 561301, size 3",
                         "  tag 1703312, size 2"),
                 lines.subList(lines.size() - 3, lines.size()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {BY_NAME, BY_NAME + "0a"})
+    void explainListsTheTagsInsteadOfARequest(String input) {
+        Run run = Run.of("explain", input).expect(1);
+
+        assertStartsWith(run, "Read as an event by name without its schema, from hex.");
+        assertTrue(run.out().lines().toList().containsAll(List.of("  tag 561301, size 3", "  tag 1703312, size 2")));
+        assertFalse(run.out().contains("Request"), run.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"explain, 1763152, 0", "decode, 1763152, 0", "explain, 561301, 1", "decode, 561301, 1"})
+    void anInferredSchemaThatLacksTagsGetsAWarning(String command, int tag, int known) throws IOException {
+        eventByName("Account", "Id", tag);
+
+        String err = run(command, BY_NAME).expect(0).err();
+
+        assertTrue(
+                err.contains("Account was inferred, and has " + known
+                        + " of the value's 2 top-level tags. It may be older than the value, or unrelated."),
+                err);
+    }
+
+    @Test
+    void aSchemaThatHasAllTagsOrWasSelectedGetsNoWarning() throws IOException {
+        eventByName("Payment", "OrderId", 561301);
+
+        assertEquals("", run("explain", "0001 01 95a122 03 033137").expect(0).err());
+        assertEquals(
+                "",
+                Run.of("explain", "--schemas", schemas.toString(), "--prefixed", "--api", "Payment", BY_NAME)
+                        .expect(0)
+                        .err());
+    }
+
+    @Test
+    void theCaseOfASealedEventIsATopLevelTag() {
+        String released = Repository.path("src/it/api/released/names/schemas").toString();
+
+        String err = Run.of("explain", "--schemas", released, "0001 01 63 02 0100 00")
+                .expect(0)
+                .err();
+
+        assertTrue(err.contains("ParcelEvent was inferred, and has 0 of the value's 1 top-level tags"), err);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.MessageSequence;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.input.Recognizer;
+import dev.wirecord.explorer.input.detect.ValueTags;
 import dev.wirecord.explorer.input.detect.VersionPrefix;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
@@ -98,6 +99,14 @@ public final class MessageOptions {
         }
         CodecRegistry known = new ChosenMessage(api, type(), version).registry(registry);
         return new Named(known, known != registry, messages, given.bytes());
+    }
+
+    /** Warns if no option named the message, and the one that was inferred may be unrelated to the bytes. */
+    public void warnIfInferred(Recognition found) {
+        if (api == null) {
+            ValueTags.warning(found.tree())
+                    .ifPresent(warning -> spec.commandLine().getErr().println(warning));
+        }
     }
 
     /** A body, or responses of one API, frame after frame as long as they are sound. */

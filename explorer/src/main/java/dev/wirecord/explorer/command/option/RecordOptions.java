@@ -24,7 +24,8 @@ public final class RecordOptions {
             names = "--value",
             paramLabel = "TOPIC=MESSAGE",
             description = "Decode and show the record values of a topic: an int16 version, then the message. TOPIC is a"
-                    + " topic name or id, MESSAGE a message name or class name. Repeatable.")
+                    + " topic name or id, MESSAGE a message name or class name. Repeatable. Without it, a log segment"
+                    + " or a frame is decoded by the type headers of its records.")
     private List<String> values = List.of();
 
     @Option(names = "--key", paramLabel = "TOPIC=MESSAGE", description = "Like --value, for record keys.")
@@ -35,7 +36,7 @@ public final class RecordOptions {
     }
 
     public TopicMessages resolve(CodecRegistry registry) {
-        return new TopicMessages(schemas("--key", keys, registry), schemas("--value", values, registry));
+        return new TopicMessages(schemas("--key", keys, registry), schemas("--value", values, registry), registry);
     }
 
     /** Reports the requested topics that did not occur in the input. */

@@ -2,6 +2,7 @@ package dev.wirecord.explorer.input;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explorer.input.detect.ValueTags;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,6 +36,7 @@ public record FoundMessages(List<MessageTree> messages, List<String> notes, bool
         notes.addAll(given.notes());
         for (Recognition each : found) {
             notes.addAll(advice(each));
+            ValueTags.warning(each.tree()).ifPresent(notes::add);
             if (each.tree() != null) {
                 messages.add(each.tree());
             }

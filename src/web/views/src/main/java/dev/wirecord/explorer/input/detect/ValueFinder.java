@@ -8,6 +8,7 @@ import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.input.Recognition;
+import dev.wirecord.io.BigEndian;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.util.ArrayList;
@@ -68,13 +69,25 @@ public final class ValueFinder {
      * @param asFrame the explanation of the bytes as a frame
      */
     public Recognition invalid(Recognition asFrame) {
+        // The layout is stronger evidence than a request header, which some tags resemble by chance.
+        List<String> tags =
+                best == null && asFrame.tree() != null && !asFrame.isSound() ? ValueTags.list(bytes) : List.of();
+        if (!tags.isEmpty()) {
+            List<String> advice = new ArrayList<>(List.of(missingSchema()));
+            advice.addAll(tags);
+            return new Recognition("an event by name without its schema", null, advice, true);
+        }
         if (!mayBeValue(asFrame, bytes)) {
             return asFrame;
         }
         return best != null
                 ? guess(best, "The bytes are neither a request nor valid for any custom message.")
-                : asFrame.advised("This may be a record key or value with the version prefix " + bytes[1]
-                        + ", but no custom message has that version. Load its message with --class-path or --schemas.");
+                : asFrame.advised(missingSchema());
+    }
+
+    private String missingSchema() {
+        return "This may be a record key or value with the version prefix " + BigEndian.getShort(bytes, 0)
+                + ", but no custom message has that version. Load its message with --class-path or --schemas.";
     }
 
     /** Explains a key or value of a known message. A newline may follow it, as kcat appends one. */
