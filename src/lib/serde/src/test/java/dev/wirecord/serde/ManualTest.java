@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +43,23 @@ class ManualTest {
         assertEquals("ann", Generation.get(order, "customer"));
         assertEquals(3, Generation.get(order, "quantity"));
         assertEquals("PAID", Generation.get(order, "status").toString());
+    }
+
+    @Test
+    void theTableListsEveryConfig() throws IllegalAccessException {
+        Set<Object> constants = new HashSet<>();
+        for (Class<?> type : List.of(WirecordSerde.class, DryRunSerializer.class)) {
+            for (Field field : type.getFields()) {
+                constants.add(field.get(null));
+            }
+        }
+
+        assertEquals(
+                constants,
+                Manual.PAGE.section("Configs").rows().stream()
+                        .filter(row -> row.size() == 3)
+                        .flatMap(row -> Page.code(row.get(0)).stream())
+                        .collect(Collectors.toSet()));
     }
 
     @Test
