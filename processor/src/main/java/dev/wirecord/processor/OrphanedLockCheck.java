@@ -5,6 +5,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.lock.WireLock;
+import java.io.File;
 import java.util.Set;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
@@ -42,7 +43,13 @@ final class OrphanedLockCheck {
         options.validate(anchor, diagnostics);
         String file = options.file();
         if (file != null) {
-            new WireLock(file, anchor, diagnostics).checkRemoved(record -> {
+            WireLock lock = new WireLock(file, anchor, diagnostics);
+            String base = options.base();
+            // A module that has never had a message has no earlier lock.
+            if (base != null && new File(base).isFile()) {
+                lock.compareWith(base);
+            }
+            lock.checkRemoved(record -> {
                 TypeElement type = environment.getElementUtils().getTypeElement(record);
                 // A module may inherit the option without seeing the locked records, so update mode is lenient.
                 return type == null ? options.isReadOnly() : compiled.has(type);

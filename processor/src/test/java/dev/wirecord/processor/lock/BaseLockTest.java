@@ -74,6 +74,8 @@ class BaseLockTest extends CopyFixture {
             BY_NAME record Order(OpenEnum<S> s) { enum S { A, B } } | BY_NAME record Order(OpenEnum<S> s) { enum S { A } }
             BY_NAME record Order(S s) { enum S { @KafkaCode(0) A, @KafkaCode(1) B } } | BY_NAME record Order(S s) { enum S { @KafkaCode(1) A, @KafkaCode(0) B } }
             BY_NAME record Order(String a) {} | @KafkaEvent record Order(String a) {}
+            @KafkaEvent record Order(String a) {} | @KafkaEvent record Order(@KafkaField(nullable = "none") String a) {}
+            BY_NAME record Order(Map<String, String> m) {} | BY_NAME record Order(Map<String, Optional<String>> m) {}
             @KafkaEvent record Order(String a, String b) {} | @KafkaEvent record Order(String b, String a) {}
             @KafkaEvent record Order(String a) {} | @KafkaEvent record Order(String a, String b) {}
             @KafkaEvent record Order(@KafkaField(tag = 0) String a) {} | @KafkaEvent record Order() {}
@@ -124,6 +126,16 @@ class BaseLockTest extends CopyFixture {
                 ci(order(edited)).stream()
                         .map(each -> each.substring(0, each.indexOf(']') + 1))
                         .toList());
+    }
+
+    @Test
+    void notesTheRevertOfTheOnlyMessage() throws IOException {
+        JavaFileObject other = file("shop.Main", "class Main {}");
+        assertEquals(List.of(), ci(other));
+        release("BY_NAME record Order(String id) {}");
+        Files.writeString(lock(), "");
+
+        assertOnly("[LockBaseUnlocked] shop.Order", ci(other));
     }
 
     @Test

@@ -78,6 +78,42 @@ class LockWorkflowTest {
     }
 
     @Test
+    void aRevertedVersionFailsWithoutTheTrailer() throws Exception {
+        assertPasses("git reset -q --hard origin/main");
+        Path source = project.resolve("Order.java");
+        Files.writeString(source, Files.readString(source).replace("@KafkaEvent", "@KafkaEvent(versions = \"1-2\")"));
+        assertPasses("mvn compile && git commit -qam version && git update-ref refs/remotes/origin/main HEAD");
+        assertPasses("git revert --no-edit HEAD");
+
+        assertFailsUntilOverridden("A locked version or message is gone.");
+    }
+
+    @Test
+    void aRevertedEventFailsWithoutTheTrailer() throws Exception {
+        Files.writeString(project.resolve("Order.java"), "class Order {}");
+        assertPasses(": > wire.lock && git commit -qam 'Revert the event'");
+
+        assertFailsUntilOverridden("A locked version or message is gone.");
+    }
+
+    @Test
+    void aDeletedLockFailsWithoutTheTrailer() throws Exception {
+        Files.writeString(project.resolve("Order.java"), "class Order {}");
+        assertPasses("git rm -q wire.lock && git commit -qam 'Revert the event and its lock'");
+
+        assertFailsUntilOverridden("wire.lock was deleted or moved.");
+    }
+
+    private void assertFailsUntilOverridden(String message) throws Exception {
+        Result result = run(CI);
+        assertNotEquals(0, result.status);
+        assertTrue(result.output.contains(message), result.output);
+
+        assertPasses("git commit -q --allow-empty -m Override -m 'Wire-Lock-Override: never deployed'");
+        assertPasses(CI);
+    }
+
+    @Test
     void anUnknownBaseFails() throws Exception {
         assertPasses("git reset -q --hard origin/main");
         assertPasses(CI);
@@ -164,6 +200,7 @@ class LockWorkflowTest {
                                         .toString(),
                         "CLASSPATH", System.getProperty("java.class.path"),
                         "OUTPUT", output.toString(),
+                        "TMPDIR", output.toString(),
                         "GIT_CONFIG_GLOBAL", "/dev/null",
                         "GIT_AUTHOR_NAME", "Test",
                         "GIT_AUTHOR_EMAIL", "test@example.com",
