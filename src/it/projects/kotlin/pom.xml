@@ -86,6 +86,7 @@
                 <!-- List every message class. -->
                 <argument>org.example.orders.Order</argument>
                 <argument>org.example.orders.OrderKey</argument>
+                <argument>org.example.orders.Shipment</argument>
               </arguments>
             </configuration>
           </execution>

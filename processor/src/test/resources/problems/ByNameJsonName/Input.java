@@ -14,11 +14,11 @@ class Input {
     }
 
     record Flags(boolean isPaid, @KafkaField(name = "Open") boolean isOpen) {}
-                      // ^ note [ByNameJsonName] isPaid is stored as Paid, but its JSON name is "isPaid", so a copy that uses that name would not match it. Write `@KafkaField(name = "IsPaid")` on it or, if values are already stored, `@KafkaField(name = "Paid")`.
+                      // ^ note [ByNameJsonName] isPaid is stored as Paid, but its JSON name is "isPaid", so a copy that uses that name would not match it. If no values are stored yet, write `@KafkaField(name = "IsPaid")` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `@KafkaField(name = "Paid")`.
 
     static class Customer {
         public String mail;
-                   // ^ note [ByNameJsonName] mail is stored as Mail, but its JSON name is "e_mail", so a copy that uses that name would not match it. Write `@KafkaField(name = "EMail")` on it or, if values are already stored, `@KafkaField(name = "Mail")`.
+                   // ^ note [ByNameJsonName] mail is stored as Mail, but its JSON name is "e_mail", so a copy that uses that name would not match it. If no values are stored yet, write `@KafkaField(name = "EMail")` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `@KafkaField(name = "Mail")`.
         boolean isActive;
 
         @JsonSetter("e_mail")
@@ -34,14 +34,14 @@ class Input {
     sealed interface Payment {
         @JsonTypeName("card")
         record CardPayment() implements Payment {}
-     // ^ note [ByNameJsonName] CardPayment is stored as CardPayment, but its JSON name is "card", so a copy that uses that name would not match it. Write `@KafkaStruct(name = "Card")` on it or, if values are already stored, `@KafkaStruct(name = "CardPayment")`.
+     // ^ note [ByNameJsonName] CardPayment is stored as CardPayment, but its JSON name is "card", so a copy that uses that name would not match it. If no values are stored yet, write `@KafkaStruct(name = "Card")` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `@KafkaStruct(name = "CardPayment")`.
 
         @JsonTypeName("gift-card")
         record GiftCard() implements Payment {}
     }
 
     enum Status { @JsonProperty("in-progress") OPEN, @JsonProperty("done") @KafkaName("DONE") DONE }
-               // ^ note [ByNameJsonName] OPEN is stored as OPEN, but its JSON name is "in-progress", so a copy that uses that name would not match it. Write `@KafkaName("in_progress")` on it or, if values are already stored, `@KafkaName("OPEN")`.
+               // ^ note [ByNameJsonName] OPEN is stored as OPEN, but its JSON name is "in-progress", so a copy that uses that name would not match it. If no values are stored yet, write `@KafkaName("in_progress")` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `@KafkaName("OPEN")`.
 
     @KafkaEvent(byName = true)
     @SuppressWarnings("wirecord") // There is no wire lock.

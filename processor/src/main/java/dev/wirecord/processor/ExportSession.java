@@ -2,6 +2,7 @@ package dev.wirecord.processor;
 
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.processor.copy.MissingValues;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.ExportProblem;
 import dev.wirecord.processor.diagnostic.Reporter;
@@ -135,7 +136,10 @@ final class ExportSession {
             } else if (!directory.add(
                     file,
                     message.type().toString(),
-                    SchemaPrinter.print(message.model().schema()))) {
+                    SchemaPrinter.print(MissingValues.addTo(
+                            message.model().schema(),
+                            message.declaration(),
+                            JavacEnvironment.initializers(environment))))) {
                 diagnostics.report(anchor, ExportProblem.EXPORT_OVERWRITE, file, path);
             }
         }

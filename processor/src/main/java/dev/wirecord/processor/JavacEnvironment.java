@@ -1,8 +1,11 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.Initializer;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 
@@ -22,6 +25,14 @@ final class JavacEnvironment {
                 .map(Optional::orElseThrow)
                 .filter(each -> each.getClass().getName().equals(JAVAC))
                 .findFirst();
+    }
+
+    /** Returns a function that reads the initializer of a field. Under other compilers, all are unknown. */
+    static Function<FieldDeclaration, Initializer> initializers(ProcessingEnvironment environment) {
+        // A method reference would load javac's API under other compilers too.
+        return field -> unwrap(environment)
+                .map(javac -> FieldInitializers.of(field, javac))
+                .orElse(Initializer.UNKNOWN);
     }
 
     private static Optional<ProcessingEnvironment> delegate(ProcessingEnvironment wrapper) {

@@ -1,7 +1,5 @@
 package dev.wirecord.processor;
 
-import dev.wirecord.processor.declaration.FieldDeclaration;
-import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.ClassProblem;
 import dev.wirecord.processor.diagnostic.Diagnostics;
@@ -140,15 +138,8 @@ final class LockSession {
                     message.original() == null ? null : message.original().body(),
                     Math.min(own, limit),
                     name -> environment.getElementUtils().getTypeElement(name) != null,
-                    this::initializer);
+                    JavacEnvironment.initializers(environment));
         });
-    }
-
-    private Initializer initializer(FieldDeclaration field) {
-        // A method reference would load javac's API under other compilers too.
-        return JavacEnvironment.unwrap(environment)
-                .map(javac -> FieldInitializers.of(field, javac))
-                .orElse(Initializer.UNKNOWN);
     }
 
     private static Map<Integer, ListedMessage> requestsByKey(List<ListedMessage> messages) {

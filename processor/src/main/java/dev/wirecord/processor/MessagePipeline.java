@@ -84,7 +84,8 @@ final class MessagePipeline {
         }
         original = new OriginalFiles(environment).read(file, diagnostics).orElse(null);
         if (original != null) {
-            new CopyCheck(original, compiled::has, diagnostics).check(declaration, model.schema());
+            new CopyCheck(original, compiled::has, JavacEnvironment.initializers(environment), diagnostics)
+                    .check(declaration, model.schema());
         }
     }
 

@@ -31,6 +31,11 @@ public final class MessageComments {
         return comments.markerEnd == 0 ? MessageMarker.about(text) : MessageMarker.about(text, comments.marker);
     }
 
+    /** Returns the {@link MessageMarker} with all of its attributes, or an empty text if the schema has none. */
+    public static String marker(String schema) {
+        return scan(schema).marker;
+    }
+
     /** Removes the {@link MessageMarker} from its field. Everything after it keeps its line and column, for errors. */
     public static String withoutMarker(String schema) {
         MessageComments comments = scan(schema);

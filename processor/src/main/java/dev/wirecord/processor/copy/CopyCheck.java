@@ -6,12 +6,12 @@ import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Property;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.CopyProblem;
 import dev.wirecord.processor.diagnostic.Diagnostics;
-import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
@@ -22,15 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.lang.model.element.Element;
 
 /** Reports each member of a copy, at every depth, that would misread, reject or never get the original's values. */
 public final class CopyCheck {
-
-    /** What the user has declared. The fields of a synthetic struct belong to the member that has its type. */
-    private record Member(String label, SourceAnchor anchor) {}
 
     /**
      * A struct of the copy, and the original's struct in its place.
@@ -48,18 +46,27 @@ public final class CopyCheck {
     private final Original original;
     private final String file;
     private final Predicate<Element> isSource;
+    private final Function<FieldDeclaration, Initializer> initializers;
     private final Diagnostics diagnostics;
+    private final ConstantCheck constants;
 
     /**
      * Creates a check.
      *
      * @param isSource tests whether an element is compiled now, because a class file has no {@code @SuppressWarnings}
+     * @param initializers looks up what the source assigns to a field of a class
      */
-    public CopyCheck(Original original, Predicate<Element> isSource, Diagnostics diagnostics) {
+    public CopyCheck(
+            Original original,
+            Predicate<Element> isSource,
+            Function<FieldDeclaration, Initializer> initializers,
+            Diagnostics diagnostics) {
         this.original = original;
         this.file = original.file().value();
         this.isSource = isSource;
+        this.initializers = initializers;
         this.diagnostics = diagnostics;
+        this.constants = new ConstantCheck(file, isSource, diagnostics);
     }
 
     /** Compares a valid event by name with its original. */
@@ -115,7 +122,15 @@ public final class CopyCheck {
                 if (!isRemoved && isRetired(other)) {
                     diagnostics.report(member.anchor(), CopyProblem.COPY_FIELD_REMOVED, member.label(), file);
                 }
-                checkConstants(field, other, member);
+                constants.checkRejected(field, other, member);
+                if (!isRemoved) {
+                    // A sealed event without a fallback has its own note.
+                    if (!structs.declaration().isSealedEvent()) {
+                        constants.noteClosed(field, other, member);
+                    }
+                    constants.noteMissing(field, other, member);
+                    checkMissingValue(declaration, field, other, structs, member);
+                }
                 StructDeclaration nested = declaration.struct();
                 if (nested != null) {
                     Versions versions = structs.versions().intersect(other.versions());
@@ -162,33 +177,26 @@ public final class CopyCheck {
         return true;
     }
 
-    /** Checks the constants of an enum, or the cases of a sealed type. */
-    private void checkConstants(FieldSchema field, FieldSchema other, Member member) {
-        LogicalType type = LogicalType.of(field);
-        LogicalType written = LogicalType.of(other);
-        if (type.kind() != Kind.ENUM && type.kind() != Kind.UNION) {
+    /** Reports a primitive that replaces a missing value with another one than the original does. */
+    private void checkMissingValue(
+            FieldDeclaration declaration, FieldSchema field, FieldSchema other, Structs structs, Member member) {
+        Optional<String> expected = original.missing().of(structs.original(), other);
+        if (expected.isEmpty() || !declaration.declared().type().isPrimitive()) {
             return;
         }
-        List<String> unknown = new ArrayList<>(written.names());
-        unknown.removeAll(type.names());
-        written.codes().forEach((code, name) -> {
-            String read = type.codes().get(code);
-            if (read == null) {
-                unknown.add(name);
-            } else if (type.kind() == Kind.ENUM && !read.equals(name)) {
-                diagnostics.report(member.anchor(), CopyProblem.COPY_CODE, member.label(), name, file, read, code);
-            }
-        });
-        if (!unknown.isEmpty() && !StoredTypes.acceptsUnknown(field)) {
+        Optional<String> read = structs.declaration()
+                .missingValue(declaration, initializers)
+                .flatMap(text -> MissingValues.normalize(field, text));
+        // An unknown initializer may equal any default, but it is not null.
+        if (read.isPresent() ? !read.equals(expected) : expected.get().equals("null")) {
             diagnostics.report(
                     member.anchor(),
-                    CopyProblem.COPY_REJECTS,
+                    CopyProblem.COPY_PRIMITIVE,
                     member.label(),
-                    String.join(", ", unknown),
+                    read.orElse("its initializer"),
                     file,
-                    type.kind() == Kind.ENUM
-                            ? "Add each constant, or wrap the enum in `OpenEnum<...>`"
-                            : "Add each case, or a case with @KafkaUnknown");
+                    expected.get(),
+                    ComponentSource.boxed(declaration));
         }
     }
 

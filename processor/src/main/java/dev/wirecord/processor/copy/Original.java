@@ -23,8 +23,9 @@ import java.util.Optional;
  * @param name the name of its schema
  * @param versions its versions without the draft
  * @param body its fields, with the removed ones as retired ones
+ * @param missing what it reads for missing numbers and booleans
  */
-public record Original(Located<String> file, String name, Versions versions, StructSchema body) {
+public record Original(Located<String> file, String name, Versions versions, StructSchema body, MissingValues missing) {
 
     /** Parses an exported schema. Reports it and returns empty if it is invalid, or cannot be an original. */
     public static Optional<Original> parse(Located<String> copyOf, SchemaFile file, Diagnostics diagnostics) {
@@ -53,6 +54,10 @@ public record Original(Located<String> file, String name, Versions versions, Str
         Versions draft = MessageAbout.draft(schema.about()).orElse(Versions.NONE);
         Versions stable = schema.versions().subtract(draft).orElse(schema.versions());
         return Optional.of(new Original(
-                copyOf, schema.name(), stable.isNone() ? schema.versions() : stable, RemovedFields.restore(schema)));
+                copyOf,
+                schema.name(),
+                stable.isNone() ? schema.versions() : stable,
+                RemovedFields.restore(schema),
+                MissingValues.parse(file.text())));
     }
 }

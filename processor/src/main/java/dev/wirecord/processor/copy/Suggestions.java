@@ -33,6 +33,15 @@ final class Suggestions {
                 .findFirst();
     }
 
+    /** Returns the original's unused constant with a similar spelling, or else its only one. */
+    static Optional<String> constant(String name, List<String> unused) {
+        return unused.stream()
+                .filter(other -> DerivedTags.of(other) == DerivedTags.of(name))
+                .findFirst()
+                .or(() -> NearWords.of(name, unused))
+                .or(() -> unused.size() == 1 ? Optional.of(unused.get(0)) : Optional.empty());
+    }
+
     private static Stream<String> namesOf(FieldSchema field) {
         SourceFacts facts = SourceFacts.of(field);
         return Stream.concat(Stream.of(field.name(), facts.component()), facts.aliases().stream())

@@ -79,6 +79,15 @@ public final class ComponentSource {
         return new ComponentSource(attributes, "Optional<" + type.replaceAll(" ?@\\w+ ", "") + ">", name);
     }
 
+    /** Returns a field that is declared as a primitive with its box instead, and without a default. */
+    public static ComponentSource boxed(FieldDeclaration field) {
+        ComponentSource source = of(field).without("defaultValue", "nullable");
+        return new ComponentSource(
+                source.attributes,
+                TypeNames.simple(field.declared().type().name().box()),
+                source.name);
+    }
+
     private static String literal(Object value) {
         if (value instanceof TypeMirror type) {
             return TypeNames.simple(type) + ".class";

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,6 +19,7 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 import org.jspecify.annotations.Nullable;
 
@@ -85,22 +88,30 @@ final class JsonNaming {
                 .toList();
     }
 
-    /** Returns the name of the member that Jackson detects as a getter. */
+    /** Returns the name of the member that Jackson detects as a getter by default. */
     static Optional<String> beanGetter(List<Element> members) {
-        return members.stream()
-                .filter(member -> member instanceof ExecutableElement method
-                        && method.getParameters().isEmpty()
+        return ElementFilter.methodsIn(members).stream()
+                .filter(method -> method.getParameters().isEmpty()
                         && method.getModifiers().contains(Modifier.PUBLIC))
+                .filter(method -> !method.getSimpleName().toString().startsWith("is") || returnsBoolean(method))
                 .map(method -> method.getSimpleName().toString())
                 .filter(GETTER.asMatchPredicate())
                 .findFirst();
     }
 
+    private static boolean returnsBoolean(ExecutableElement getter) {
+        return Set.of("boolean", "Boolean", "Optional<Boolean>")
+                .contains(TypeNames.simple(getter.getReturnType())
+                        .replaceAll("@\\S+ ", "")
+                        .strip());
+    }
+
     /** Returns the name of a property without the naming strategy. Its field is the first member. */
     String property(List<Element> members) {
+        List<Element> annotated = JsonAnnotations.withBundles(members);
         return Stream.of("JsonSetter", "JsonGetter", "JsonProperty")
                 .flatMap(annotation ->
-                        members.stream().flatMap(member -> JsonAnnotations.value(member, annotation).stream()))
+                        annotated.stream().flatMap(member -> JsonAnnotations.value(member, annotation).stream()))
                 .findFirst()
                 // A component keeps its name, even if its accessor looks like a getter.
                 .or(() -> beanGetter(members)
@@ -157,20 +168,24 @@ final class JsonNaming {
                 ? binary.replaceFirst(".*\\.", "")
                 : type.getSimpleName().toString();
         boolean isNamed = JsonAnnotations.value(type, "JsonTypeName").isPresent();
-        return Stream.concat(annotatedTypeNames().stream(), isNamed ? Stream.empty() : Stream.of(unlisted))
+        return Stream.concat(annotatedTypeNames(List::copyOf).stream(), isNamed ? Stream.empty() : Stream.of(unlisted))
                 .distinct()
                 .toList();
     }
 
-    /** Returns the names that {@code @JsonSubTypes} and {@code @JsonTypeName} give the type. */
-    List<String> annotatedTypeNames() {
-        Stream<String> listed = ClassHierarchy.withSupertypes(type)
-                .flatMap(each -> JsonAnnotations.find(each, "JsonSubTypes").stream())
+    /**
+     * Returns the names that {@code @JsonSubTypes} and {@code @JsonTypeName} give the type.
+     *
+     * @param holders returns the elements whose annotations count for the given types
+     */
+    List<String> annotatedTypeNames(Function<List<TypeElement>, List<Element>> holders) {
+        Stream<String> listed = JsonAnnotations.all(
+                        holders.apply(ClassHierarchy.withSupertypes(type).toList()), "JsonSubTypes")
                 .flatMap(subtypes -> JsonAnnotations.values(subtypes, "value"))
                 .flatMap(entry -> entry instanceof AnnotationMirror mirror ? listedNames(mirror) : Stream.empty());
-        return Stream.concat(listed, JsonAnnotations.value(type, "JsonTypeName").stream())
-                .filter(name -> !name.isEmpty())
-                .toList();
+        Stream<String> own = holders.apply(List.of(type)).stream()
+                .flatMap(each -> JsonAnnotations.value(each, "JsonTypeName").stream());
+        return Stream.concat(listed, own).filter(name -> !name.isEmpty()).toList();
     }
 
     private Stream<String> listedNames(AnnotationMirror entry) {

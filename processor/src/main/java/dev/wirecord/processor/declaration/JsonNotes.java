@@ -37,7 +37,10 @@ final class JsonNotes {
         boolean hasJackson = context.hasType("com.fasterxml.jackson.annotation.JsonProperty");
         boolean isBean = hasJackson
                 && properties.stream().anyMatch(each -> isVisible(each) && each.omission() == null)
-                && ClassHierarchy.withSupertypes(type).noneMatch(each -> JsonAnnotations.has(each, "JsonAutoDetect"));
+                && JsonAnnotations.withBundles(
+                                ClassHierarchy.withSupertypes(type).toList())
+                        .stream()
+                        .noneMatch(each -> JsonAnnotations.has(each, "JsonAutoDetect"));
         for (Property property : properties) {
             if (!property.isStored()) {
                 checkTransient(property);
@@ -98,8 +101,10 @@ final class JsonNotes {
     }
 
     private static boolean isAnnotated(List<Element> members) {
-        return members.stream()
+        List<Element> accessors = members.stream()
                 .filter(member -> member.getKind() != ElementKind.PARAMETER)
+                .toList();
+        return JsonAnnotations.withBundles(accessors).stream()
                 .flatMap(member -> member.getAnnotationMirrors().stream())
                 .map(JsonAnnotations::name)
                 .anyMatch(name -> name.matches("Json(Property|Getter|Serialize|View|Format|Unwrapped|Value|RawValue)"));
@@ -107,10 +112,11 @@ final class JsonNotes {
 
     /** Reports the fields inside a field's value that an annotation on that field omits. */
     void checkReferrer(VariableElement referrer, TypeMirror referred) {
-        List<AnnotationMirror> mirrors = context.property(type, referrer).members().stream()
-                .<AnnotationMirror>flatMap(member -> member.getAnnotationMirrors().stream())
-                .filter(mirror -> JsonAnnotations.name(mirror).endsWith("Properties"))
-                .toList();
+        List<AnnotationMirror> mirrors =
+                JsonAnnotations.withBundles(context.property(type, referrer).members()).stream()
+                        .<AnnotationMirror>flatMap(member -> member.getAnnotationMirrors().stream())
+                        .filter(mirror -> JsonAnnotations.name(mirror).endsWith("Properties"))
+                        .toList();
         if (mirrors.isEmpty()) {
             return;
         }
@@ -141,7 +147,7 @@ final class JsonNotes {
     void checkCreator(ExecutableElement chosen) {
         List<ExecutableElement> all = ClassHierarchy.creators(type);
         List<ExecutableElement> annotated =
-                all.stream().filter(JsonAnnotations::isCreator).toList();
+                all.stream().filter(JsonNotes::isCreator).toList();
         List<ExecutableElement> used = annotated.isEmpty()
                 ? all.stream().filter(each -> each.getParameters().isEmpty()).toList()
                 : annotated;
@@ -152,6 +158,13 @@ final class JsonNotes {
                     signature(type, chosen),
                     signature(type, used.get(0)));
         }
+    }
+
+    private static boolean isCreator(ExecutableElement method) {
+        return JsonAnnotations.all(JsonAnnotations.withBundles(List.of(method)), "JsonCreator")
+                .findFirst()
+                .map(JsonAnnotations::isEnabledCreator)
+                .orElseGet(() -> JsonAnnotations.isCreator(method));
     }
 
     /** Returns a constructor or factory method as diagnostics name it. */

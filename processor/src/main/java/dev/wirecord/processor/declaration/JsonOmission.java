@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.type.DeclaredType;
 
 /**
@@ -21,7 +22,8 @@ public record JsonOmission(String annotation, boolean isDirect) {
     static Optional<JsonOmission> of(ClassHierarchy owner, List<Element> members, List<String> jsonNames) {
         Element field = members.get(0);
         Optional<JsonOmission> ignoredType = field.asType() instanceof DeclaredType declared
-                ? JsonAnnotations.find(declared.asElement(), "JsonIgnoreType")
+                ? JsonAnnotations.all(JsonAnnotations.withBundles(List.of(declared.asElement())), "JsonIgnoreType")
+                        .findFirst()
                         .filter(JsonOmission::isEnabled)
                         .map(mirror -> new JsonOmission("@JsonIgnoreType", false))
                 : Optional.empty();
@@ -30,19 +32,26 @@ public record JsonOmission(String annotation, boolean isDirect) {
 
     /** Finds the omission of a property that may have no field. */
     static Optional<JsonOmission> of(ClassHierarchy owner, List<Element> members, String name, List<String> jsonNames) {
-        Stream<JsonOmission> own = members.stream()
+        Stream<JsonOmission> own = JsonAnnotations.withBundles(members).stream()
                 .flatMap(member -> member.getAnnotationMirrors().stream()
                         .filter(JsonOmission::omitsMember)
-                        .map(mirror -> of(mirror, owner.declares(member))));
-        Stream<JsonOmission> listed = ClassHierarchy.withSupertypes(owner.type())
-                .flatMap(type -> type.getAnnotationMirrors().stream()
-                        .filter(mirror -> ignores(mirror, name) || omitsProperty(mirror, jsonNames))
-                        .map(mirror -> of(mirror, owner.classes().contains(type) && ignores(mirror, name))));
+                        .map(mirror -> of(member, mirror, owner.declares(member))));
+        Stream<JsonOmission> listed =
+                JsonAnnotations.withBundles(
+                                ClassHierarchy.withSupertypes(owner.type()).toList())
+                        .stream()
+                        .flatMap(type -> type.getAnnotationMirrors().stream()
+                                .filter(mirror -> ignores(mirror, name) || omitsProperty(mirror, jsonNames))
+                                .map(mirror ->
+                                        of(type, mirror, owner.classes().contains(type) && ignores(mirror, name))));
         return Stream.concat(own, listed).min(Comparator.comparing(omission -> !omission.isDirect));
     }
 
-    private static JsonOmission of(AnnotationMirror mirror, boolean isDirect) {
-        return new JsonOmission("@" + JsonAnnotations.name(mirror), isDirect);
+    private static JsonOmission of(Element annotated, AnnotationMirror mirror, boolean isDirect) {
+        String annotation = "@" + JsonAnnotations.name(mirror);
+        return annotated.getKind() == ElementKind.ANNOTATION_TYPE
+                ? new JsonOmission(annotation + " in @" + annotated.getSimpleName(), false)
+                : new JsonOmission(annotation, isDirect);
     }
 
     private static boolean omitsMember(AnnotationMirror mirror) {

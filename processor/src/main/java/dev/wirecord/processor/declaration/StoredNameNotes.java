@@ -7,6 +7,7 @@ import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import java.util.List;
+import java.util.Optional;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
@@ -25,7 +26,7 @@ final class StoredNameNotes {
             return;
         }
         String annotation = "@KafkaField(name = \"%s\")";
-        boolean isUnwrapped = JsonAnnotations.all(property.members(), "JsonUnwrapped")
+        boolean isUnwrapped = JsonAnnotations.all(JsonAnnotations.withBundles(property.members()), "JsonUnwrapped")
                 .anyMatch(mirror -> !JsonAnnotations.texts(mirror, "enabled").contains("false"));
         if (isUnwrapped) {
             context.report(
@@ -45,7 +46,7 @@ final class StoredNameNotes {
             return;
         }
         String stored = type.getSimpleName().toString();
-        List<String> names = new JsonNaming(type).annotatedTypeNames();
+        List<String> names = new JsonNaming(type).annotatedTypeNames(JsonAnnotations::withBundles);
         if (!names.isEmpty() && DerivedTags.of(names.get(0)) != DerivedTags.of(stored)) {
             String advised = TypeNames.kafkaName(TypeNames.fromJson(names.get(0)));
             report(context, type, stored, names.get(0), "@KafkaStruct(name = \"%s\")", advised);
@@ -57,21 +58,44 @@ final class StoredNameNotes {
                 .filter(each -> !context.annotation(each, KafkaName.class).isPresent())
                 .toList();
         boolean hasValue = ClassHierarchy.withSupertypes(type)
-                .flatMap(each -> JsonAnnotations.all(List.copyOf(each.getEnclosedElements()), "JsonValue"))
+                .flatMap(each ->
+                        JsonAnnotations.all(JsonAnnotations.withBundles(each.getEnclosedElements()), "JsonValue"))
                 .anyMatch(mirror -> !JsonAnnotations.texts(mirror, "value").contains("false"));
         if (hasValue && !unnamed.isEmpty()) {
-            context.report(SourceAnchor.at(type), TypeProblem.BY_NAME_JSON_VALUE, type.getSimpleName());
+            context.report(SourceAnchor.at(type), TypeProblem.BY_NAME_JSON_VALUE, type.getSimpleName(), "@JsonValue");
             return;
+        }
+        if (isWrittenByToString(context, type)
+                && unnamed.stream().anyMatch(each -> jsonName(each).isEmpty())) {
+            context.report(
+                    SourceAnchor.at(type),
+                    TypeProblem.BY_NAME_JSON_VALUE,
+                    type.getSimpleName(),
+                    "toString(), which Jackson 3 writes");
         }
         for (Element constant : unnamed) {
             String stored = constant.getSimpleName().toString();
-            String json = JsonAnnotations.value(constant, "JsonProperty").orElse(stored);
+            String json = jsonName(constant).orElse(stored);
             String word = json.replaceAll("\\P{javaJavaIdentifierPart}|\\p{javaIdentifierIgnorable}", "_");
             String advised = SourceVersion.isIdentifier(word) ? word : "_" + word;
             if (!advised.equals(stored)) {
                 report(context, constant, stored, json, "@KafkaName(\"%s\")", advised);
             }
         }
+    }
+
+    private static boolean isWrittenByToString(ReadContext context, TypeElement type) {
+        return ClassHierarchy.of(type)
+                        .method("toString")
+                        .filter(method -> type.equals(method.getEnclosingElement()))
+                        .isPresent()
+                && context.hasType("tools.jackson.databind.ObjectMapper");
+    }
+
+    private static Optional<String> jsonName(Element constant) {
+        return JsonAnnotations.withBundles(List.of(constant)).stream()
+                .flatMap(each -> JsonAnnotations.value(each, "JsonProperty").stream())
+                .findFirst();
     }
 
     private static void report(

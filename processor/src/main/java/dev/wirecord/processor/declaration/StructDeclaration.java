@@ -10,7 +10,9 @@ import dev.wirecord.processor.model.StructAccess;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
@@ -75,6 +77,24 @@ public record StructDeclaration(
     /** Returns whether fields can have initializers, which decoding overwrites. */
     public boolean hasInitializers() {
         return access instanceof ClassAccess;
+    }
+
+    /**
+     * Returns what a field of an event by name reads as if it is missing, in the syntax of {@code defaultValue}, where an
+     * empty text is zero. The result is empty for an initializer whose value is not known.
+     */
+    public Optional<String> missingValue(FieldDeclaration field, Function<FieldDeclaration, Initializer> initializers) {
+        FieldDeclaration required = field.required();
+        if (required == null) {
+            return Optional.of("null");
+        }
+        String defaultText = required.defaultValue().value();
+        if (access instanceof ClassAccess members
+                && members.keepsInitializer(field.component(), required.type().name(), defaultText)) {
+            Initializer initializer = initializers.apply(field);
+            return initializer.isZero() ? Optional.of("") : initializer.constant();
+        }
+        return Optional.of(Objects.requireNonNullElse(defaultText, ""));
     }
 
     /** Returns why a null in the field may be rejected or replaced when the struct is constructed; empty if it is not. */

@@ -18,6 +18,15 @@ public enum CopyProblem implements ProblemType {
     COPY_FIELD_REMOVED(
             Kind.NOTE,
             "%s was removed from %s, so it is missing from new values. Remove it once you need no earlier value."),
+    COPY_CONSTANT_MISSING(
+            Kind.NOTE,
+            "Constant %s of %s is not in %s, so the copy never reads it. %s. If the producer will add it later, put `@SuppressWarnings(\"wirecord\")` on it."),
+    COPY_CLOSED(
+            Kind.NOTE,
+            "%s rejects unknown %s, but %s accepts them, so the producer can add one without upgrading its readers. %s."),
+    COPY_PRIMITIVE(
+            Kind.NOTE,
+            "%s reads a missing value as %s and writes that back, but the original in %s reads it as %s. Write `%s`."),
     COPY_COMPILED_MEMBER(Kind.NOTE, "%s of %s is not in %s, so it is missing until the producer adds it. %s.");
 
     private final Kind kind;

@@ -56,13 +56,13 @@ public enum LockProblem implements ProblemType {
             "%s has versions %s in %s, but the wire lock now has %s. If this is a revert or a rename and not a deliberate removal, restore its block: a later edit could give the same versions another layout."),
     LOCK_COPY_CORRECTED(
             Kind.NOTE,
-            "%s agrees with its original, so the wire lock accepts the change of %s. Values that this copy itself has written with the earlier declaration may be unreadable."),
+            "%s is checked against its original, so the wire lock accepts the change of %s. Values that this copy itself has written with the earlier declaration may be unreadable."),
     LOCK_RENAMED(
             Kind.NOTE,
             "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and %s."),
     LOCK_FIELD_REMOVED(
             Kind.NOTE,
-            "%s was removed from %s, so released programs read it as missing from new values. Its name stays reserved for its type. If it was renamed, restore it."),
+            "%s was removed from %s, so released programs read it as missing from new values. Its name stays reserved for its type. If it was renamed, restore it. Do the same if the event is a key: new keys would have other bytes, and would miss their partition and their state in Kafka Streams or Flink."),
     LOCK_FIELD_RESTORED(
             Kind.NOTE,
             "%s has the name of a removed field, and reads the values that were stored in it. If it means something else, give it a new name."),

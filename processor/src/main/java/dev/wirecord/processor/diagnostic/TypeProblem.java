@@ -32,10 +32,10 @@ public enum TypeProblem implements ProblemType {
             "%s has both @JsonProperty(\"%s\") and @JsonProperty(\"%s\"), but its name decides its tag. Choose one with `@KafkaField(name = ...)`."),
     BY_NAME_JSON_NAME(
             Kind.NOTE,
-            "%s is stored as %s, but its JSON name is \"%s\", so a copy that uses that name would not match it. Write `%s` on it or, if values are already stored, `%s`."),
+            "%s is stored as %s, but its JSON name is \"%s\", so a copy that uses that name would not match it. If no values are stored yet, write `%s` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `%s`."),
     BY_NAME_JSON_VALUE(
             Kind.NOTE,
-            "%s is stored by the names of its constants, not by its @JsonValue, so every copy needs the same names. To confirm that, write `@SuppressWarnings(\"wirecord\")` on it."),
+            "%s is stored by the names of its constants, not by its %s, so every copy needs the same names. To confirm that, write `@SuppressWarnings(\"wirecord\")` on it."),
     BY_NAME_UNWRAPPED(
             Kind.NOTE,
             "%s is stored as a nested struct despite @JsonUnwrapped, so a copy with flat fields would not find them. Nest them in every copy, and write `%s` on it."),

@@ -80,7 +80,8 @@ final class NewFieldNotes {
                     field.anchor(),
                     LockProblem.LOCK_BYTES_CHANGE,
                     field.component(),
-                    "is new and never null, so it is added to every value that is rewritten");
+                    "is new and never null, so old values read it as " + describeMissing(field, now)
+                            + ", and it is added to every value that is rewritten");
         } else if (NewFields.hasImplicitNonNullDefault(field, now)) {
             comparison.note(
                     field.anchor(), LockProblem.LOCK_DEFAULT_NOT_NULL, field.component(), NewFields.fix(field, now));
@@ -105,6 +106,16 @@ final class NewFieldNotes {
                             ? "Add `ignorable = true`, unless those clients must get an error"
                             : "Set it only for requests of that version or later");
         }
+    }
+
+    private String describeMissing(FieldDeclaration field, LockedField now) {
+        if (!field.declared().type().isPrimitive()) {
+            return "its default";
+        }
+        String zero = now.fields().stream().anyMatch(value -> value.type().equals("bool")) ? "false" : "0";
+        return struct.missingValue(field, comparison.initializers())
+                .map(text -> text.isEmpty() ? zero + " unless you give it a `defaultValue`" : text.strip())
+                .orElse("its initializer");
     }
 
     private void checkNull(FieldDeclaration field, LockedField now) {

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.model;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeName;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -26,6 +27,11 @@ public record ClassAccess(
         boolean isFinal,
         JsonNames json)
         implements StructAccess {
+
+    /** Returns whether a never-null field, with its declared type and default, is left unset if its value is missing. */
+    public boolean keepsInitializer(String field, TypeName type, @Nullable String defaultText) {
+        return type.isPrimitive() && defaultText == null && !parameters.contains(field);
+    }
 
     /** The ways to give a field its value. */
     public enum Mode {

@@ -90,10 +90,11 @@ public record StructModel(
     public boolean keepsInitializer(FieldModel field) {
         FieldModel required = field.required();
         return required != null
-                && required.isPrimitive()
-                && required.schema().defaultText() == null
                 && access instanceof ClassAccess members
-                && !members.parameters().contains(field.component());
+                && members.keepsInitializer(
+                        field.component(),
+                        required.javaType(),
+                        required.schema().defaultText());
     }
 
     /** Whether the record keeps the tagged fields that it does not know. */

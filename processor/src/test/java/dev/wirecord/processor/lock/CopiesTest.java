@@ -128,6 +128,25 @@ class CopiesTest extends CopyFixture {
         assertCompiles(consumer(), file("consumer.View", copy.formatted("")));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            record Event(Map<String, Optional<String>> m) {} | record View(Map<String, String> m) {} | [CopyType] m is Map<String, String>, which does not read every value of Map<String, Optional<String>>
+            record Event(L l) { record L(String a) {} } | record View(L l) { record L(@KafkaField(versions = "2+") String a) {} } | [CopyRejects] a would reject a value in version 1
+            record Event(@KafkaField(versions = "2+") L l) { record L(String a) {} } | record View(L l) { record L(@KafkaField(versions = "2+") String a) {} } | ''
+            """)
+    void nestedFieldsNeedTheNullabilityAndVersionsOfTheOriginal(String original, String copy, String error)
+            throws IOException {
+        produce(file("producer.Event", "@KafkaEvent(byName = true, versions = \"1-2\") " + original));
+
+        List<String> reported = diagnostics(consumer()
+                .compile(file(
+                        "consumer.View",
+                        "@KafkaEvent(byName = true, versions = \"1-2\", copyOf = \"Event.json\") " + copy)));
+
+        assertEquals(error.isEmpty() ? 0 : 1, reported.size(), reported.toString());
+        reported.forEach(each -> assertTrue(each.startsWith(error), each));
+    }
+
     @Test
     void theClassPathPrecedesTheSchemaDirectory() throws IOException {
         produce("record Event(String id) {}");

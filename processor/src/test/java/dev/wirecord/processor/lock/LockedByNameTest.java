@@ -65,6 +65,34 @@ class LockedByNameTest extends LockFixture {
         assertCompiles(clean(), order("boolean gift, String note, int count"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            record Order(int n) {} | 0 unless you give it a `defaultValue`
+            record Order(boolean n) {} | false unless you give it a `defaultValue`
+            record Order(@KafkaField(defaultValue = "1") int n) {} | 1
+            class Order { public int n = 2; } | 2
+            class Order { public long n = System.nanoTime(); } | its initializer
+            class Order { public int n = 2; public Order(int n) { this.n = n; } } | 0 unless you give it a `defaultValue`
+            """)
+    void theNoteForANewPrimitiveHasWhatOldValuesRead(String declaration, String value) throws IOException {
+        String event = "@KafkaEvent(byName = true) public ";
+        assertCompiles(clean(), source("shop.Order", event + "record Order() {}"));
+
+        assertNotes(
+                List.of(
+                        TAG_DROPPED,
+                        "[LockBytesChange] n is new and never null, so old values read it as " + value + ", and"),
+                clean(),
+                source("shop.Order", event + declaration));
+    }
+
+    @Test
+    void theLockAcceptsADefaultAfterThatNote() throws IOException {
+        assertCompiles(clean(), order("int count"));
+
+        assertCompiles(clean(), order("@KafkaField(defaultValue = \"1\") int count"));
+    }
+
     @Test
     void aRemovedFieldKeepsItsNameAndType() throws IOException {
         assertCompiles(clean(), order("String id, int count"));

@@ -14,4 +14,7 @@ fun main() {
     // Version 0 lacks the note. The bytes have an unknown status and two empty lists.
     println(codec.at(0).decode(byteArrayOf(9, 1, 1, 0)))
     println(HexFormat.of().formatHex(registry.codec(OrderKey::class.java).at(0).encode(OrderKey(CustomerId(7)))))
+
+    // A value from an earlier release, which has only the order's id.
+    println(registry.codec(Shipment::class.java).at(1).decode(HexFormat.of().parseHex("0195a1220404312037")))
 }

@@ -1,6 +1,7 @@
 package org.example.orders
 
 import dev.wirecord.annotation.KafkaCode
+import dev.wirecord.annotation.KafkaEvent
 import dev.wirecord.annotation.KafkaField
 import dev.wirecord.annotation.KafkaMessage
 import dev.wirecord.annotation.KafkaUnknown
@@ -30,3 +31,11 @@ data class OrderKey(val customer: CustomerId)
 @JvmRecord
 @KafkaValue
 data class CustomerId(val value: Long)
+
+@KafkaEvent(byName = true)
+data class Shipment(
+    val orderId: String,
+    val note: String?,
+    val attempts: Int = 1,
+    @KafkaField(defaultValue = "1") val parcels: Int = 1,
+)

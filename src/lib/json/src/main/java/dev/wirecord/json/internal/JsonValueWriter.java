@@ -51,7 +51,7 @@ public final class JsonValueWriter {
         return new JsonValueWriter(
                         ImplicitStrings::convert,
                         "a Map, List, String, Number, Boolean, UUID, enum, java.time value or null",
-                        ". To store other classes, give the field an adapter whose toWire calls convertValue of your ObjectMapper; see \"Free-form JSON\" in the manual's reference/events.md")
+                        ". To store other classes, give the field an adapter whose toWire calls convertValue of your ObjectMapper. If the field is locked, also change its line in the wire lock as the compiler's error shows; see \"Free-form JSON\" in the manual's reference/events.md")
                 .document(value);
     }
 

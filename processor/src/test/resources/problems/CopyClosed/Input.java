@@ -1,0 +1,12 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+
+class Input {
+
+    @KafkaEvent(byName = true, copyOf = "Order.json")
+    record Order(Status status) {}
+    //                  ^ note [CopyClosed] status rejects unknown constants, but Order.json accepts them, so the producer can add one without upgrading its readers. Wrap the enum in `OpenEnum<...>`.
+
+    enum Status { NEW, PAID }
+}
