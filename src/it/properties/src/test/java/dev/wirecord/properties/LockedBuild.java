@@ -21,6 +21,8 @@ import javax.tools.JavaFileObject;
 /**
  * Compiles many messages per javac run, with one wire lock that lasts from build to build. Each message must have a
  * package of its own and {@link NumberedNames}.
+ *
+ * <p>Each build is also compared with the lock of the first one, which must not object to any edit that the lock accepts.
  */
 final class LockedBuild implements AutoCloseable {
 
@@ -33,8 +35,10 @@ final class LockedBuild implements AutoCloseable {
 
     private final Path folder;
     private final Path lock;
+    private final Path base;
     private final Function<Declaration, DeclarationSource> printer;
     private final Map<String, String> blocks = new HashMap<>();
+    private final Map<String, String> firstBlocks = new HashMap<>();
     private final List<URLClassLoader> loaders = new ArrayList<>();
     private String header = "";
 
@@ -46,6 +50,7 @@ final class LockedBuild implements AutoCloseable {
         this.printer = printer;
         folder = Files.createTempDirectory(parent, "build");
         lock = folder.resolve("wirecord.lock");
+        base = folder.resolve("base.lock");
     }
 
     /** Returns a result for each declaration, in order. Only those without errors update the lock. */
@@ -68,9 +73,21 @@ final class LockedBuild implements AutoCloseable {
         loaders.add(loader);
         List<Result> results = new ArrayList<>();
         for (Declaration declaration : declarations) {
-            results.add(new Result(errors.get(declaration), texts(compilation, declaration, true), loader));
+            Result result = new Result(errors.get(declaration), texts(compilation, declaration, true), loader);
+            if (result.hasNote("LockBaseUnlocked")
+                    || result.errors().stream().anyMatch(error -> error.startsWith("[LockBaseChanged]"))) {
+                throw new AssertionError(
+                        "lock.base objects to an accepted edit: " + result + "\n" + printer.apply(declaration));
+            }
+            results.add(result);
         }
         return results;
+    }
+
+    /** Reverts a message's source and block to its first release, and returns the errors of a comparison with its latest block. */
+    List<String> revertErrors(Declaration first) throws IOException {
+        List<JavaFileObject> sources = prepare(List.of(first), firstBlocks, blocks);
+        return texts(Compilations.compile(sources, options()), first, false);
     }
 
     /** Returns the blocks of a message, as the last successful build left them. */
@@ -92,23 +109,41 @@ final class LockedBuild implements AutoCloseable {
 
     private String[] options() {
         return new String[] {
-            CompiledDeclarations.PROVIDER_OPTION, "-Awirecord.lock=" + lock, "-Xmaxerrs", "10000", "-Xmaxwarns", "10000"
+            CompiledDeclarations.PROVIDER_OPTION,
+            "-Awirecord.lock=" + lock,
+            "-Awirecord.lock.base=" + base,
+            "-Xmaxerrs",
+            "10000",
+            "-Xmaxwarns",
+            "10000"
         };
     }
 
     /** Writes the lock as the last successful build left it for the declarations, and returns their sources. */
     private List<JavaFileObject> prepare(List<Declaration> declarations) throws IOException {
-        // A block without its record would be an error.
-        StringBuilder text = new StringBuilder(header);
+        return prepare(declarations, blocks, firstBlocks);
+    }
+
+    private List<JavaFileObject> prepare(
+            List<Declaration> declarations, Map<String, String> locked, Map<String, String> earlier)
+            throws IOException {
+        write(lock, locked, declarations);
+        write(base, earlier, declarations);
         List<JavaFileObject> sources = new ArrayList<>();
         for (Declaration declaration : declarations) {
-            text.append(blocks(declaration));
             ClassName message = declaration.body().name();
             String source = printer.apply(declaration).files().get(message) + emptyBuilders(declaration);
             sources.add(JavaFileObjects.forSourceString(message.canonicalName(), source));
         }
-        Files.writeString(lock, text);
         return sources;
+    }
+
+    private void write(Path file, Map<String, String> all, List<Declaration> declarations) throws IOException {
+        // A block without its record would be an error.
+        StringBuilder text = new StringBuilder(header);
+        declarations.forEach(
+                each -> text.append(all.getOrDefault(each.body().name().canonicalName(), "")));
+        Files.writeString(file, text);
     }
 
     /** Returns classes that stop the processor from generating builders, which would slow the build down. */
@@ -128,6 +163,7 @@ final class LockedBuild implements AutoCloseable {
             read.merge(parts[i].substring(0, parts[i].indexOf(':')), parts[i].strip() + "\n\n", String::concat);
         }
         blocks.putAll(read);
+        read.forEach(firstBlocks::putIfAbsent);
     }
 
     /** Returns the notes of the lock, or else the errors and warnings, for the source file of a declaration. */

@@ -56,6 +56,13 @@ final class NamedHistories {
                     i -> i % 3 == 0
                             ? edits.get(i).remove(first.get(i))
                             : edits.get(i).rearrange(edits.get(i).add(first.get(i))));
+            for (int i = 0; i < EVENTS; i++) {
+                // The lock of the first release has a field that was removed later, but lacks one that was added.
+                List<String> errors = build.revertErrors(first.get(i));
+                each.input("the reverted source", source(first.get(i)).toString());
+                assertEquals(i % 3 == 0, errors.isEmpty(), errors.toString());
+                errors.forEach(error -> assertTrue(error.startsWith("[LockBaseChanged]"), error));
+            }
             // The lock keeps what was deployed, as that of the target branch does.
             accept(build, first::get);
 
