@@ -23,6 +23,7 @@ import dev.wirecord.explorer.command.StandardOutput;
 import dev.wirecord.explorer.command.TerminalInput;
 import dev.wirecord.explorer.command.VersionsCommand;
 import dev.wirecord.explorer.command.WirecordVersion;
+import dev.wirecord.explorer.command.terminal.ColorMode;
 import dev.wirecord.explorer.command.terminal.OutOfMemory;
 import dev.wirecord.explorer.input.InputException;
 import java.io.PrintWriter;
@@ -142,6 +143,7 @@ public final class Wirecord {
         return command.setExecutionStrategy(classPath)
                 .registerConverter(Path.class, new PathConverter())
                 .setUsageHelpAutoWidth(true)
+                .setColorScheme(CommandLine.Help.defaultColorScheme(ColorMode.picocliDefault()))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(errors)
                 .setExecutionExceptionHandler(errors);

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.command.terminal;
 
+import java.util.Objects;
 import picocli.CommandLine.Help.Ansi;
 
 /** When to write in colour. */
@@ -20,9 +21,20 @@ public enum ColorMode {
         };
     }
 
+    /**
+     * Returns picocli's own choice, unless the output is no terminal and colours are not forced. On Windows, picocli takes
+     * the variable {@code TERM} for a terminal, which Git Bash also sets for files and pipes.
+     */
+    public static Ansi picocliDefault() {
+        boolean isForced = Boolean.getBoolean("picocli.ansi")
+                || !Objects.requireNonNullElse(System.getenv("CLICOLOR_FORCE"), "0")
+                        .equals("0");
+        return isForced || Terminal.hasOutput() || Terminal.hasConsole() ? Ansi.AUTO : Ansi.OFF;
+    }
+
     private static Ansi automatic() {
         if (!Terminal.isKnown()) {
-            return Ansi.AUTO;
+            return picocliDefault();
         }
         String noColor = System.getenv("NO_COLOR");
         return Terminal.hasOutput() && (noColor == null || noColor.isEmpty()) ? Ansi.ON : Ansi.OFF;

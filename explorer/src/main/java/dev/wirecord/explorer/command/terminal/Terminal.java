@@ -1,5 +1,7 @@
 package dev.wirecord.explorer.command.terminal;
 
+import java.io.Console;
+
 /** What the launcher knows of the terminal, and Java does not: which of the streams are one, and how wide it is. */
 public final class Terminal {
 
@@ -24,6 +26,18 @@ public final class Terminal {
 
     static boolean hasOutput() {
         return Boolean.getBoolean(OUTPUT);
+    }
+
+    /** Returns whether Java sees a terminal on both standard input and standard output. */
+    static boolean hasConsole() {
+        Console console = System.console();
+        try {
+            // JDK 22 to 24 have a console for redirected streams too.
+            return console != null
+                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException e) {
+            return true;
+        }
     }
 
     public static boolean hasInput() {
