@@ -299,6 +299,7 @@
       <id>jmh</id>
       <properties>
         <jmh/>
+        <jmh.main>dev.wirecord.jmh.report.Report</jmh.main>
       </properties>
       <build>
         <plugins>
@@ -313,7 +314,7 @@
                 </goals>
                 <configuration>
                   <executable>java</executable>
-                  <commandlineArgs>-cp %classpath dev.wirecord.jmh.report.Report ${jmh}</commandlineArgs>
+                  <commandlineArgs>-cp %classpath ${jmh.main} ${jmh}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -65,7 +65,7 @@
         <version>3.5.0</version>
       </plugin>
       <plugin>
-        <!-- Writes the class path for running Main. The tests use it, because kafka-clients would hide a missing library. -->
+        <!-- Writes the class path with which the tests run Main, because kafka-clients would hide a missing library. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
         <executions>

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class GuideTest {
 
-    private static final String RUN = "mvn -q compile exec:java -Dexec.mainClass=";
+    private static final String RUN = "mvn -q compile exec:java \"-Dexec.mainClass=";
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     private final List<Page.Block> blocks = GuideProject.blocks(Repository.path("src/site"));
@@ -104,7 +104,7 @@ class GuideTest {
         }
         if (command.startsWith(RUN)) {
             assertEquals("", isCompiled ? "" : compile());
-            return run(command.substring(RUN.length()), List.of());
+            return run(command.substring(RUN.length(), command.lastIndexOf('"')), List.of());
         }
         if (command.startsWith("wirecord ")) {
             return run(Wirecord.class.getName(), arguments(command));
