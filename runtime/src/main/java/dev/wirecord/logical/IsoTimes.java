@@ -45,7 +45,6 @@ public final class IsoTimes {
             case OFFSET_DATE_TIME -> offsetDateTime(first, nanos, (Integer) parts.get(2));
             case ZONED_DATE_TIME ->
                 parts.get(2) instanceof String zone ? zonedDateTime(first, nanos, zone) : Optional.empty();
-            // Listing the other kinds would add them to the browser script.
             default -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };
     }

@@ -119,16 +119,8 @@ final class Marker {
         return name;
     }
 
-    // String.split would add regular expressions to the browser script.
     private static List<String> split(String text, String separator) {
-        List<String> parts = new ArrayList<>();
-        int from = 0;
-        for (int end = text.indexOf(separator); end >= 0; end = text.indexOf(separator, from)) {
-            parts.add(text.substring(from, end));
-            from = end + separator.length();
-        }
-        parts.add(text.substring(from));
-        return parts;
+        return List.of(text.split(separator, -1));
     }
 
     /** Returns the size of a text in a class file. */

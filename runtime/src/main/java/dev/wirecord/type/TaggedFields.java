@@ -74,7 +74,7 @@ public sealed class TaggedFields implements Iterable<TaggedField>, Serializable 
         TaggedFieldsCollector fields = TaggedFieldsCollector.NONE;
         for (int i = 0, tag = -1; i < count; i++) {
             tag = in.readTag(tag);
-            fields = fields.addSeparately(in, tag, in.readTaggedFieldEndIndex());
+            fields = fields.add(in, tag, in.readTaggedFieldEndIndex());
         }
         return fields.toTaggedFields();
     }

@@ -41,8 +41,8 @@ public final class TaggedFieldsCollector {
         return runs != null ? this : new TaggedFieldsCollector(List.of(), known, in.messageVersion());
     }
 
-    /** Keeps a field as an object of its own. Headers call only this, which keeps the runs out of the browser script. */
-    TaggedFieldsCollector addSeparately(Input in, int tag, int endIndex) {
+    /** Keeps a field as an object of its own. */
+    private TaggedFieldsCollector addSeparately(Input in, int tag, int endIndex) {
         TaggedFieldsCollector collector =
                 this == NONE ? new TaggedFieldsCollector(new ArrayList<>(1), null, in.messageVersion()) : this;
         collector.fields.add(new TaggedField(tag, in.readUntilIndex(endIndex)));

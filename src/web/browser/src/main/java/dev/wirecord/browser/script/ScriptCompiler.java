@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.teavm.backend.javascript.JSModuleType;
 import org.teavm.diagnostics.DefaultProblemTextConsumer;
 import org.teavm.diagnostics.Problem;
@@ -35,9 +34,6 @@ public final class ScriptCompiler {
         %s
         })(wirecord);
         """;
-
-    /** Matches a string literal, which stays, or the semicolon that ends a block. Those cost 500 bytes after gzip. */
-    private static final Pattern LAST_SEMICOLON = Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")|;(?=})");
 
     private ScriptCompiler() {}
 
@@ -94,8 +90,6 @@ public final class ScriptCompiler {
         if (!problems.isEmpty()) {
             throw new IllegalStateException(String.join("\n", problems));
         }
-        // TeaVM wraps minified code only where no white space is needed, and the line breaks cost 2 KB after gzip.
-        String script = Files.readString(folder.resolve("explainer.js")).replace("\n", "");
-        return LAST_SEMICOLON.matcher(script).replaceAll("$1");
+        return Files.readString(folder.resolve("explainer.js"));
     }
 }

@@ -77,7 +77,6 @@ public final class JavaValueText {
             case LOCAL_DATE_TIME -> struct(Map.of("Seconds", localSecond(), "Nanos", nanos));
             case OFFSET_DATE_TIME -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos, "OffsetSeconds", offset));
             case ZONED_DATE_TIME -> struct(Map.of("Seconds", epochSecond(), "Nanos", nanos, "Zone", zone()));
-            // Listing the other kinds would add them to the browser script.
             default -> throw new IllegalArgumentException("kind must be a time, but was " + kind);
         };
     }
