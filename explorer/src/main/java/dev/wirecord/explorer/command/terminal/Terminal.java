@@ -29,6 +29,7 @@ public final class Terminal {
     }
 
     /** Returns whether Java sees a terminal on both standard input and standard output. */
+    @SuppressWarnings("SystemConsoleNull") // isTerminal is called by reflection, because JDK 17 lacks it
     static boolean hasConsole() {
         Console console = System.console();
         try {
