@@ -66,8 +66,8 @@ import picocli.CommandLine.Spec;
         parameterListHeading = "%n",
         description = {
             "For a capture by tcpdump or Wireshark, or a recording by \"wirecord proxy\", it lists each request with"
-                + " its response. --summary diagnoses the traffic, and --site writes a web page. Several capture files"
-                + " are read as one.",
+                    + " its response. --summary diagnoses the traffic, and --site writes a web page. Several capture files"
+                    + " are read as one.",
             "",
             "For message bytes, it shows every field with its offset, size, type, value and meaning. The input can be"
                     + " raw bytes, hex, a dump by xxd, od, tcpdump or Wireshark, a byte literal, or a log line. The"
@@ -199,8 +199,10 @@ public final class ExplainCommand implements Callable<Integer> {
         Optional<TrafficInput> traffic = isPrefixed ? Optional.empty() : input.traffic();
         if (traffic.isPresent()) {
             ExplainMode mode = writesPage ? ExplainMode.PAGE : summary ? ExplainMode.SUMMARY : ExplainMode.LISTING;
-            mode.checkOptions(spec.commandLine());
-            return explainTraffic(traffic.get(), mode, registry, topics);
+            try (TrafficInput opened = traffic.get()) {
+                mode.checkOptions(spec.commandLine());
+                return explainTraffic(opened, mode, registry, topics);
+            }
         }
         ExplainMode.BYTES.checkOptions(spec.commandLine());
         LongMessages messages = all || output.isJson()

@@ -391,7 +391,7 @@ class ExplainCommandTest {
                         .expect(2)
                         .err());
         assertEquals(
-                "wirecord: there is no file /none\n",
+                "wirecord: there is no file " + Path.of("/none") + "\n",
                 Run.of("explain", "-f", "/none").expect(1).err());
         assertEquals(
                 "wirecord: Line 1, column 3: \"x\" is not a hex digit.\n",

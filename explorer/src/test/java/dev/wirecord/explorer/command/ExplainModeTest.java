@@ -202,7 +202,7 @@ class ExplainModeTest {
         }
     }
 
-    private static Process start(String... arguments) throws IOException {
+    private Process start(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -210,7 +210,9 @@ class ExplainModeTest {
                 System.getProperty("java.class.path"),
                 Wirecord.class.getName()));
         command.addAll(List.of(arguments));
-        return new ProcessBuilder(command).start();
+        return new ProcessBuilder(command)
+                .redirectError(directory.resolve("errors.txt").toFile())
+                .start();
     }
 
     private static void readOneLineAndClose(Process process, String expected) throws Exception {
@@ -222,9 +224,9 @@ class ExplainModeTest {
         assertTrue(line.contains(expected), line);
     }
 
-    private static void assertEndsQuietly(Process process) throws Exception {
+    private void assertEndsQuietly(Process process) throws Exception {
         assertTrue(process.waitFor(60, TimeUnit.SECONDS), "timed out waiting for the exit");
-        assertEquals("", new String(process.getErrorStream().readAllBytes(), UTF_8));
+        assertEquals("", Files.readString(directory.resolve("errors.txt")));
         assertEquals(0, process.exitValue());
     }
 }

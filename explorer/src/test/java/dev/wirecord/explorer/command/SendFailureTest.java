@@ -37,10 +37,14 @@ class SendFailureTest {
         gone.close();
         String address = "127.0.0.1:" + gone.getLocalPort();
 
-        assertFails(
-                "Cannot connect to " + address
-                        + ": Connection refused. Check the port, and that the broker is running.",
-                Run.of("send", address, "Metadata"));
+        Run run = Run.of("send", address, "Metadata");
+
+        // On Windows, the JDK appends the name of the system call.
+        assertEquals(
+                "wirecord: Cannot connect to " + address
+                        + ": Connection refused. Check the port, and that the broker is running.\n",
+                run.expect(1).err().replaceFirst("refused: [^.]+", "refused"));
+        assertEquals("", run.out());
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import picocli.CommandLine;
 
 class TerminalInputTest {
@@ -37,7 +38,8 @@ class TerminalInputTest {
 
     @Test
     void saysWhatItWaitsForOnATerminalAlone() {
-        String end = " Ctrl-D on a line of its own ends the input." + System.lineSeparator();
+        String keys = OS.WINDOWS.isCurrentOs() ? "Ctrl-Z and Enter" : "Ctrl-D";
+        String end = " " + keys + " on a line of its own ends the input." + System.lineSeparator();
 
         assertEquals("Waiting for JSON." + end, err(true, "{}", "encode", "ApiVersions", "-v", "0"));
         assertEquals("Waiting for bytes in hex." + end, err(true, "0000000a 0012 0000 00000007 0000", "explain"));

@@ -3,6 +3,7 @@ package dev.wirecord.explorer.command.option;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.conversation.SavedConversation;
 import java.io.BufferedInputStream;
+import java.io.Closeable;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A capture or recording that is about to be read: a stream, or several rotated capture files. */
-public final class TrafficInput {
+public final class TrafficInput implements Closeable {
 
     private static final int BUFFER_BYTES = 1 << 16;
 
@@ -46,5 +47,12 @@ public final class TrafficInput {
             }
         };
         return SavedConversation.open(new BufferedInputStream(notifying, BUFFER_BYTES), registry);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (stream != null) {
+            stream.close();
+        }
     }
 }

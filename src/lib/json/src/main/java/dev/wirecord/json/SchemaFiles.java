@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -73,9 +74,13 @@ public final class SchemaFiles {
 
     private static List<Path> list(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(SchemaFiles::isSchemaFile).sorted().toList();
+            return files.filter(SchemaFiles::isSchemaFile)
+                    .sorted(Comparator.comparing(Path::toString))
+                    .toList();
         } catch (IOException e) {
-            throw unreadable(directory, e);
+            // Only some systems report this as a NotDirectoryException.
+            throw unreadable(
+                    directory, Files.isRegularFile(directory) ? new NotDirectoryException(directory.toString()) : e);
         }
     }
 
