@@ -24,7 +24,7 @@ final class ConversionCheck implements MessageCheck {
             for (FieldDeclaration field : struct.fields()) {
                 Versions versions = reached.range(struct, field.versions());
                 if (field.tag().value() >= 0 || field.after().written() || !versions.contains(around)) {
-                    checkDefault(field.declared(), diagnostics);
+                    checkDefault(field.declared(), message.isByName(), diagnostics);
                 }
                 if (field.type().conversion().logicalType().kind() == Kind.UNION) {
                     checkFlexible(field, versions.intersect(around), message, diagnostics);
@@ -33,14 +33,28 @@ final class ConversionCheck implements MessageCheck {
         }
     }
 
-    private static void checkDefault(FieldDeclaration field, Diagnostics diagnostics) {
+    private static void checkDefault(FieldDeclaration field, boolean isByName, Diagnostics diagnostics) {
         whyNoDefault(field)
                 .ifPresent(reason -> diagnostics.report(
                         (field.tag().written() ? field.tag() : field.versions()).anchor(),
                         TypeProblem.DEFAULT_MISSING,
                         field.component(),
                         reason,
-                        defaultAdvice(field)));
+                        isByName
+                                ? "Remove `nullable = \"none\"`, so that a missing value reads as null"
+                                        + enumDefault(field)
+                                : defaultAdvice(field)));
+    }
+
+    private static String enumDefault(FieldDeclaration field) {
+        LogicalType type = field.type().conversion().logicalType();
+        return type.kind() == Kind.ENUM ? ", or write `defaultValue = \"" + firstConstant(type) + "\"`" : "";
+    }
+
+    private static String firstConstant(LogicalType type) {
+        return type.codes().isEmpty()
+                ? type.names().iterator().next()
+                : type.codes().values().iterator().next();
     }
 
     private static String defaultAdvice(FieldDeclaration field) {
@@ -52,11 +66,10 @@ final class ConversionCheck implements MessageCheck {
         if (type.kind() != Kind.ENUM) {
             return "Declare it as " + optional + " or, if the field was released, keep it in all versions";
         }
-        return type.codes().isEmpty()
-                ? "Write `defaultValue = \"" + type.names().iterator().next()
-                        + "\"` or, for a new field, declare it as " + optional
-                : "Write `defaultValue = \"" + type.codes().get(type.codes().firstKey())
-                        + "\"` or, if the field was released, declare it as " + optional + " with `absent = \"0\"`";
+        return "Write `defaultValue = \"" + firstConstant(type) + "\"` or, "
+                + (type.codes().isEmpty()
+                        ? "for a new field, declare it as " + optional
+                        : "if the field was released, declare it as " + optional + " with `absent = \"0\"`");
     }
 
     private static Optional<String> whyNoDefault(FieldDeclaration field) {

@@ -29,7 +29,9 @@ final class DefaultCheck implements MessageCheck {
     static void check(StructDeclaration struct, Diagnostics diagnostics) {
         for (FieldDeclaration each : struct.fields()) {
             FieldDeclaration field = each.declared();
-            if (field.defaultValue().value() != null && field.type().carrier() != Carrier.NONE) {
+            if (field.defaultValue().value() != null
+                    && field.type().carrier() != Carrier.NONE
+                    && FieldTypeCheck.fits(field)) {
                 checkField(field, diagnostics);
             }
         }

@@ -30,6 +30,13 @@ final class FieldTypeCheck implements MessageCheck {
         }
     }
 
+    /** Reports the fields without an encoding. */
+    static void requireEncodings(StructDeclaration struct, Diagnostics diagnostics) {
+        struct.fields().stream()
+                .filter(field -> field.type().carrier() == Carrier.NONE)
+                .forEach(field -> reportUnsupported(field, diagnostics));
+    }
+
     private static void checkTaggedFields(StructDeclaration struct, Diagnostics diagnostics) {
         List<FieldDeclaration> components = struct.taggedFields();
         for (FieldDeclaration component : components) {
@@ -75,7 +82,7 @@ final class FieldTypeCheck implements MessageCheck {
         }
     }
 
-    private static boolean fits(FieldDeclaration field) {
+    static boolean fits(FieldDeclaration field) {
         ScalarType inferred = field.type().scalar();
         Carrier carrier = field.type().carrier();
         return switch (field.wireType().value()) {

@@ -33,9 +33,14 @@ public final class MessageChecks {
     /** Reports what is wrong with a record in whatever message it is used. */
     public static void check(StructDeclaration struct, Diagnostics diagnostics) {
         RecordShapeCheck.check(struct, diagnostics);
-        VersionSyntaxCheck.check(struct, diagnostics);
+        // Of the nested records only what the model needs: their other checks depend on the message.
+        for (StructDeclaration each : Structs.of(struct)) {
+            VersionSyntaxCheck.check(each, diagnostics);
+            FieldTypeCheck.requireEncodings(each, diagnostics);
+        }
         NameCheck.check(struct, diagnostics);
         FieldTypeCheck.check(struct, false, diagnostics);
+
         NullabilityCheck.check(struct, diagnostics);
         DefaultCheck.check(struct, diagnostics);
     }

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.check;
 
 import dev.wirecord.processor.declaration.FieldDeclaration;
+import dev.wirecord.processor.declaration.JavaNames;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
@@ -9,7 +10,6 @@ import dev.wirecord.processor.diagnostic.Problem;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import javax.lang.model.SourceVersion;
 
 /**
  * Names are ones that Kafka's schemas allow, and no two things in one place share one. Records' names must differ in more
@@ -73,7 +73,7 @@ final class NameCheck implements MessageCheck {
     }
 
     static boolean isStructName(String name) {
-        return SourceVersion.isIdentifier(name) && !name.equals("_");
+        return JavaNames.isIdentifier(name);
     }
 
     private static void checkField(
@@ -82,7 +82,7 @@ final class NameCheck implements MessageCheck {
             FieldDeclaration sameComponent,
             Diagnostics diagnostics) {
         String name = field.name().value();
-        if (name.isEmpty()) {
+        if (name.isEmpty() && !field.name().anchor().place().isEmpty()) {
             // Nothing but a schema leaves a name out, and its reader has reported that.
             return;
         }

@@ -43,7 +43,7 @@ final class NullabilityCheck implements MessageCheck {
 
     private static void checkField(FieldDeclaration field, Diagnostics diagnostics) {
         Versions nullable = Ranges.read(field.nullable()).orElse(Versions.NONE);
-        if (nullable.isNone() || field.type().carrier() == Carrier.NONE) {
+        if (nullable.isNone() || field.type().carrier() == Carrier.NONE || !FieldTypeCheck.fits(field)) {
             return;
         }
         if (!KafkaTypes.canBeNull(field)) {

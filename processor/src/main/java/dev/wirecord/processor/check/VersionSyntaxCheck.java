@@ -58,7 +58,9 @@ final class VersionSyntaxCheck implements MessageCheck {
 
     private static void requireClosed(Located<String> text, Versions versions, Diagnostics diagnostics) {
         if (versions.isOpen()) {
-            Versions example = Versions.range(versions.lowest(), Math.min(versions.lowest() + 4, Versions.MAX - 1));
+            // The highest version number means "open", so "32767" is open too.
+            int lowest = Math.min(versions.lowest(), Versions.MAX - 1);
+            Versions example = Versions.range(lowest, Math.min(lowest + 4, Versions.MAX - 1));
             diagnostics.report(text.anchor(), Problem.MESSAGE_VERSIONS_OPEN, text.value(), example);
         }
     }

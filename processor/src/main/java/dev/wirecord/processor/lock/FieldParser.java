@@ -3,6 +3,7 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,12 +27,17 @@ final class FieldParser {
 
     private static final Pattern FIELD = Pattern.compile("( +)(\\w+) (\\[]\\w+|\\w+) (" + RANGE + ")"
             + "(?: tag ([0-9]+)(?: in (" + RANGE + "))?)?"
-            + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?"
-            + "(?<retired> retired)?(?: (?<container>set|map))?(?<keeps> keeps-tags)?"
-            + "(?<ignorable> ignorable)?(?<open> open)?(?<plain> plain)?(?<required> required)?(?<removed> removed)?"
-            + "(?<wrappers>(?: wrapper [\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)*+)"
-            + "(?<adapters>(?: adapter [\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+\\([\\p{javaJavaIdentifierPart}.,\\[\\]&&\\P{Cc}]+\\))*+)"
-            + "(?: as (?<kind>[a-z0-9-]+)(?: fallback (?<fallback>" + RANGE + "))?)?"
+            + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?(?<retired> retired)?(?:"
+            + " (?<container>set|map))?(?<keeps>"
+            + " keeps-tags)?(?<ignorable> ignorable)?(?<open>"
+            + " open)?(?<plain> plain)?(?<required>"
+            + " required)?(?<removed>"
+            + " removed)?(?<wrappers>(?: wrapper"
+            + " [\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)*+)(?<adapters>(?:"
+            + " adapter"
+            + " [\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+\\([\\p{javaJavaIdentifierPart}.,\\[\\]&&\\P{Cc}]+\\))*+)(?:"
+            + " as (?<kind>[a-z0-9-]+)(?: fallback"
+            + " (?<fallback>" + RANGE + "))?)?"
             + "(?: absent (?<absent>[\\w.-]+))?(?: default (?<default>.+))?");
     private static final Pattern CODE =
             Pattern.compile("( +)(-?[0-9]+) = ([\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+)( reserved)?");
@@ -53,7 +59,7 @@ final class FieldParser {
         Set<String> names = new HashSet<>();
         while (lines.current().startsWith(" ".repeat(indent))) {
             Matcher parts = FIELD.matcher(lines.current());
-            if (!parts.matches() || parts.group(1).length() != indent) {
+            if (!parts.matches() || parts.group(1).length() != indent || !isType(parts.group(3))) {
                 throw lines.unreadable();
             }
             if (!names.add(parts.group(2))) {
@@ -62,6 +68,12 @@ final class FieldParser {
             fields.add(field(parts, indent));
         }
         return fields;
+    }
+
+    private static boolean isType(String type) {
+        String element = type.replace("[]", "");
+        return element.equals("struct")
+                || Arrays.stream(ScalarType.values()).map(ScalarType::kafkaName).anyMatch(element::equals);
     }
 
     private LockedField field(Matcher parts, int indent) throws LockFault {

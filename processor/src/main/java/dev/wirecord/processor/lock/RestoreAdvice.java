@@ -68,7 +68,8 @@ final class RestoreAdvice {
         if (field.hasValidDefault()) {
             return Optional.of(component);
         }
-        if (meaning.kind() != Kind.ENUM) {
+        if (meaning.kind() != Kind.ENUM
+                || (meaning.codes().isEmpty() && meaning.names().isEmpty())) {
             return Optional.empty();
         }
         return Optional.of(component.withText(

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.schemas;
 
+import dev.wirecord.processor.declaration.JavaNames;
 import java.util.Set;
 import java.util.function.Predicate;
 import javax.lang.model.SourceVersion;
@@ -82,7 +83,7 @@ final class MemberNames {
 
     /** The name itself, or any where it is none that Java could have; that is an error, which is reported elsewhere. */
     private static String identifier(String name) {
-        return SourceVersion.isIdentifier(name) && !name.equals("_") ? name : "Unnamed";
+        return JavaNames.isIdentifier(name) ? name : "Unnamed";
     }
 
     /** Appends the suffix to a name until it is not taken, and takes it. */
