@@ -31,6 +31,7 @@ import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 
 /**
@@ -38,7 +39,7 @@ import javax.lang.model.util.Elements;
  * each record in it.
  *
  * <p>A message with a component whose type does not exist waits for the next round, in case another processor writes the
- * type in this one. If none does, javac reports the missing type and there is nothing to add.
+ * type in this one. If none does, the compiler or {@link MissingTypes} reports the missing type.
  */
 public final class CodecProcessor extends AbstractProcessor {
 
@@ -47,8 +48,11 @@ public final class CodecProcessor extends AbstractProcessor {
     private final List<StructModel> provisional = new ArrayList<>();
     private final Subclasses subclasses = new Subclasses();
     private final CompiledTypes compiled = new CompiledTypes();
-    private final Reporter reporter = new Reporter(compiled::has);
+    private final Reporter reporter = new Reporter(compiled::hasPartOf);
+    private final Set<String> withCurrentCodec = new HashSet<>();
     private CompanionWriter companions;
+    private MissingTypes missingTypes;
+    private boolean wroteCodec;
     private TypeElement awaitingLombok;
 
     /** For javac, which makes the instance itself. */
@@ -71,25 +75,43 @@ public final class CodecProcessor extends AbstractProcessor {
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         compiled.add(round);
-        subclasses.add(round.getRootElements());
+        round.getRootElements().stream()
+                .findFirst()
+                .ifPresentOrElse(
+                        root -> InternalErrors.guard(processingEnv, reporter, root, () -> process(round)),
+                        () -> process(round));
+        // Unclaimed, like all annotations: see ClosingProcessor.
+        return false;
+    }
+
+    private void process(RoundEnvironment round) {
         if (companions == null) {
             ClassOutput output = new ClassOutput(processingEnv, CodecProcessor.class);
-            companions = new CompanionWriter(processingEnv, compiled, output, writer());
+            companions = new CompanionWriter(processingEnv, compiled, output, reporter);
+            missingTypes = new MissingTypes(processingEnv, compiled, reporter);
             waiting.addAll(StaleCodecs.find(processingEnv, compiled, output));
+            addEarlierMessages(round, output);
         }
+        subclasses.add(round.getRootElements());
         reportStrays(round);
         checkTypeAnnotations(round);
         Set<String> types = new LinkedHashSet<>(waiting);
         waiting.clear();
         MessageAnnotations.ALL.forEach(annotation -> types.addAll(annotatedTypes(round, annotation)));
         types.addAll(annotatedTypes(round, KafkaStruct.class));
-        boolean wroteCodec = false;
+        wroteCodec = false;
         for (TypeElement type : inBuilderOrder(types)) {
-            if (MessageAnnotations.isMessage(type)) {
-                wroteCodec |= processMessage(type);
-            } else {
-                processStruct(type);
-            }
+            InternalErrors.guard(processingEnv, reporter, type, () -> {
+                if (MessageAnnotations.isMessage(type)) {
+                    processMessage(type, round);
+                } else {
+                    processStruct(type);
+                }
+            });
+        }
+        // An error ends the rounds early, before other processors have written their types.
+        if (round.processingOver() && !round.errorRaised()) {
+            missingTypes.finish();
         }
         // Lombok starts another round itself, but only under javac, and only if it is enabled.
         if (awaitingLombok != null && !wroteCodec) {
@@ -102,8 +124,20 @@ public final class CodecProcessor extends AbstractProcessor {
             provisional.clear();
         }
         companions.finishRound(round, wroteCodec);
-        // Unclaimed, like all annotations: see ClosingProcessor.
-        return false;
+    }
+
+    /**
+     * Adds the messages of earlier compilations if a struct is compiled without them. As in a full build, they decide how it
+     * is checked and what its builder is.
+     */
+    private void addEarlierMessages(RoundEnvironment round, ClassOutput output) {
+        if (!round.getElementsAnnotatedWith(KafkaStruct.class).isEmpty()) {
+            for (TypeElement message : new MessageIndex(processingEnv, output).others(compiled)) {
+                if (!ImportedRecords.isReplaced(elements(), message) && waiting.add(message.toString())) {
+                    withCurrentCodec.add(message.toString());
+                }
+            }
+        }
     }
 
     /**
@@ -123,7 +157,7 @@ public final class CodecProcessor extends AbstractProcessor {
     private Set<String> annotatedTypes(RoundEnvironment round, Class<? extends Annotation> annotation) {
         Set<String> names = new LinkedHashSet<>();
         Diagnostics diagnostics = new Diagnostics();
-        for (Element type : round.getElementsAnnotatedWith(annotation)) {
+        for (Element type : ElementFilter.typesIn(round.getElementsAnnotatedWith(annotation))) {
             if (isInCompactSourceFile(type)) {
                 diagnostics.report(
                         SourceAnchor.at(type),
@@ -145,27 +179,28 @@ public final class CodecProcessor extends AbstractProcessor {
                 && !type.equals(elements().getTypeElement(type.toString()));
     }
 
-    /** Returns whether a codec was written. */
-    private boolean processMessage(TypeElement type) {
+    private void processMessage(TypeElement type, RoundEnvironment round) {
         MessagePipeline pipeline = new MessagePipeline(processingEnv, compiled);
         MessageModel message = pipeline.run(type).orElse(null);
         if (message != null) {
             subclasses.check(pipeline.declaration(), pipeline.diagnostics());
         }
-        if (pipeline.awaitsLombok()) {
-            awaitingLombok = type;
+        if (round.processingOver()) {
+            missingTypes.add(type, pipeline.unresolved());
         }
         pipeline.records().forEach(record -> inMessages.add(record.toString()));
         if (!isOver(pipeline, type, /* reportsProblems= */ true) || message == null || message.isRetired()) {
-            return false;
+            return;
         }
-        TypeSpec.Builder codec = new Suppressions(elements()).add(CodecEmitter.emit(message), message.structs());
-        writer().write(message.codecName(), codec, type);
+        if (!withCurrentCodec.remove(type.toString())) {
+            TypeSpec.Builder codec = new Suppressions(elements()).add(CodecEmitter.emit(message), message.structs());
+            writer().write(message.codecName(), codec, type);
+            wroteCodec = true;
+        }
         message.structs().stream()
                 .filter(struct ->
                         !struct.synthetic() && !struct.isSealedEvent() && struct.access() instanceof RecordAccess)
                 .forEach(MessageAnnotations.affectsStructs(type) ? provisional::add : companions::add);
-        return true;
     }
 
     /** A record that no message of this compilation uses may be used by one of another. */
@@ -180,6 +215,9 @@ public final class CodecProcessor extends AbstractProcessor {
 
     /** Whether all is said about the type, or it has to wait for the next round. */
     private boolean isOver(MessagePipeline pipeline, TypeElement type, boolean reportsProblems) {
+        if (pipeline.awaitsLombok()) {
+            awaitingLombok = type;
+        }
         if (pipeline.isUnresolved()) {
             waiting.add(type.getQualifiedName().toString());
             return false;

@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.emit.BuilderEmitter;
 import dev.wirecord.processor.emit.IndexEmitter;
 import dev.wirecord.processor.emit.ReleasedMembersEmitter;
@@ -29,19 +30,20 @@ final class CompanionWriter {
     private final Elements elements;
     private final CompiledTypes compiled;
     private final ClassOutput output;
+    private final Reporter reporter;
     private final SourceWriter writer;
     private final Set<ClassName> seen = new HashSet<>();
     private final Set<String> withBuilder = new HashSet<>();
     private final List<StructModel> added = new ArrayList<>();
     private final List<StructModel> deferred = new ArrayList<>();
 
-    CompanionWriter(
-            ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output, SourceWriter writer) {
+    CompanionWriter(ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output, Reporter reporter) {
         this.environment = environment;
         this.elements = environment.getElementUtils();
         this.compiled = compiled;
         this.output = output;
-        this.writer = writer;
+        this.reporter = reporter;
+        this.writer = new SourceWriter(environment, CodecProcessor.class, reporter);
     }
 
     /** Adds a record, after the records inside it. Records of other modules get their companions there. */
@@ -83,6 +85,10 @@ final class CompanionWriter {
 
     private void writeCompanions(StructModel struct) {
         TypeElement record = record(struct);
+        InternalErrors.guard(environment, reporter, record, () -> writeCompanions(struct, record));
+    }
+
+    private void writeCompanions(StructModel struct, TypeElement record) {
         Suppressions suppressions = new Suppressions(elements);
         ClassName builder = struct.generatedName("Builder");
         if (shouldWrite(builder, record) && canCallAdapters(struct, record)) {

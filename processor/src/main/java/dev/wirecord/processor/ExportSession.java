@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
 import org.jspecify.annotations.Nullable;
@@ -59,15 +58,10 @@ final class ExportSession {
     /**
      * Prepares the export of all messages found so far.
      *
-     * @param others the messages of earlier compilations, which keep their files because class files have no Javadoc
+     * @param messages includes those whose stale codec was regenerated from class files, which have no Javadoc
+     * @param earlier the unchanged messages of earlier compilations, which keep their files
      */
-    void check(List<ListedMessage> found, List<ListedMessage> others, ClassOutput output, Diagnostics diagnostics) {
-        // A message whose stale codec was regenerated is a class file too.
-        List<ListedMessage> messages =
-                found.stream().filter(message -> compiled.has(message.type())).toList();
-        List<ListedMessage> earlier = Stream.concat(
-                        others.stream(), found.stream().filter(message -> !compiled.has(message.type())))
-                .toList();
+    void check(List<ListedMessage> messages, List<ListedMessage> earlier, ClassOutput output, Diagnostics diagnostics) {
         if (!isEnabled || messages.isEmpty() || output.isOfTests()) {
             return;
         }

@@ -23,6 +23,7 @@ final class JavacOutcome implements TaskListener {
     private final Set<String> pendingClasses = new HashSet<>();
     private boolean analyzed;
     private @Nullable Runnable action;
+    private @Nullable Runnable failure;
 
     private JavacOutcome(JavacTask task) {
         this.task = task;
@@ -48,6 +49,25 @@ final class JavacOutcome implements TaskListener {
         this.action = action;
     }
 
+    /** Sets an action that reports an error. It runs unless the compilation succeeds with {@code -proc:only}. */
+    void failUnlessProcessingOnly(Runnable failure) {
+        this.failure = failure;
+    }
+
+    @Override
+    public void started(TaskEvent event) {
+        if (event.getKind() == TaskEvent.Kind.ANALYZE) {
+            fail();
+        }
+    }
+
+    private void fail() {
+        if (failure != null) {
+            failure.run();
+            failure = null;
+        }
+    }
+
     @Override
     public void finished(TaskEvent event) {
         switch (event.getKind()) {
@@ -59,6 +79,9 @@ final class JavacOutcome implements TaskListener {
             }
             case GENERATE -> pendingClasses.remove(String.valueOf(event.getTypeElement()));
             case COMPILATION -> {
+                if (failure != null && !hasSucceeded()) {
+                    fail();
+                }
                 if (action != null && hasSucceeded()) {
                     action.run();
                 }

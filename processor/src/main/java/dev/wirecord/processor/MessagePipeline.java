@@ -1,6 +1,7 @@
 package dev.wirecord.processor;
 
 import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.logical.Events;
 import dev.wirecord.logical.MessageAbout;
@@ -12,6 +13,7 @@ import dev.wirecord.processor.declaration.DeclarationReader;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.processor.declaration.Unresolved;
 import dev.wirecord.processor.diagnostic.ClassProblem;
 import dev.wirecord.processor.diagnostic.CopyProblem;
 import dev.wirecord.processor.diagnostic.Diagnostics;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
@@ -38,10 +41,12 @@ final class MessagePipeline {
     private final Elements elements;
     private final Types types;
     private final CompiledTypes compiled;
-    private final Diagnostics diagnostics = new Diagnostics();
+    private Diagnostics diagnostics = new Diagnostics();
+    private DeclarationReader reader;
     private MessageDeclaration declaration;
     private Set<TypeElement> records = Set.of();
     private @Nullable Original original;
+    private List<Unresolved> missing = List.of();
     private boolean unresolved;
     private boolean awaitsLombok;
 
@@ -54,18 +59,42 @@ final class MessagePipeline {
 
     /** Declares, checks and models a message; empty when there are problems, or a type is still to come. */
     Optional<MessageModel> run(TypeElement type) {
+        Optional<MessageModel> model;
+        try {
+            model = model(type);
+        } catch (RuntimeException e) {
+            InternalErrors.report(e, type, reader == null ? List.of() : reader.path(), diagnostics);
+            unresolved = false;
+            return Optional.empty();
+        }
+        if (unresolved || !ImportedRecords.isCorrupt(elements, type, model)) {
+            return model;
+        }
+        // The other problems are only symptoms.
+        diagnostics = new Diagnostics();
+        PackageElement home = elements.getPackageOf(type);
+        diagnostics.report(
+                DeclarationReader.anchor(home, KafkaSchemas.class),
+                Problem.SCHEMA_CLASSES_STALE,
+                home.getQualifiedName());
+        return Optional.empty();
+    }
+
+    private Optional<MessageModel> model(TypeElement type) {
         if (!isMessageType(type)) {
             return Optional.empty();
         }
-        DeclarationReader reader = new DeclarationReader(elements, types, diagnostics, type);
+        reader = new DeclarationReader(elements, types, diagnostics, type);
         declaration = reader.readMessage();
         records = reader.records();
+        missing = reader.unresolved();
         // Whether Lombok runs before or after this processor, the members that it adds are visible from the next round.
         awaitsLombok = reader.lombokClasses().stream().anyMatch(compiled::isNew);
         unresolved = reader.isUnresolved() || awaitsLombok;
         if (!unresolved) {
             MessageChecks.check(declaration, diagnostics);
         }
+        awaitLombokAdapters();
         if (!isGood()) {
             return Optional.empty();
         }
@@ -114,13 +143,25 @@ final class MessagePipeline {
         if (DeclarationReader.isConcreteClass(type) || !isRecord(type, KafkaStruct.class, "struct")) {
             return Optional.empty();
         }
-        DeclarationReader reader = new DeclarationReader(elements, types, diagnostics, type);
+        reader = new DeclarationReader(elements, types, diagnostics, type);
         StructDeclaration struct = reader.readStruct();
         unresolved = reader.isUnresolved();
         if (!unresolved) {
             MessageChecks.check(struct, diagnostics);
         }
+        awaitLombokAdapters();
         return isGood() ? Optional.of(ModelFactory.struct(struct)) : Optional.empty();
+    }
+
+    /**
+     * Waits for Lombok, which may make an adapter's methods static. A type that is valid without them does not wait, because
+     * the adapter would change its released bytes.
+     */
+    private void awaitLombokAdapters() {
+        if (!diagnostics.isClean() && reader.lombokAdapters().stream().anyMatch(compiled::isNew)) {
+            awaitsLombok = true;
+            unresolved = true;
+        }
     }
 
     private boolean isGood() {
@@ -139,7 +180,8 @@ final class MessagePipeline {
                     ClassProblem.CLASS_SHAPE,
                     type.getSimpleName(),
                     "is abstract and not sealed",
-                    "For several event types in one topic, declare it `sealed` and list its subclasses after `permits`; otherwise move @KafkaEvent to each subclass");
+                    "For several event types in one topic, declare it `sealed` and list its subclasses after"
+                            + " `permits`; otherwise move @KafkaEvent to each subclass");
         }
         return DeclarationReader.isConcreteClass(type);
     }
@@ -179,6 +221,11 @@ final class MessagePipeline {
     /** Whether a type or a constant that the record names does not exist: it may come with the next round. */
     boolean isUnresolved() {
         return unresolved;
+    }
+
+    /** Returns the types and constants that the message is waiting for. */
+    List<Unresolved> unresolved() {
+        return missing;
     }
 
     /** Returns whether the message is unresolved because Lombok is yet to change one of its classes. */

@@ -18,6 +18,7 @@ import dev.wirecord.processor.schemas.ReleasedMessages;
 import dev.wirecord.processor.schemas.SchemaFile;
 import dev.wirecord.processor.schemas.SchemaReader;
 import dev.wirecord.schema.MessageType;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,7 +48,15 @@ final class SchemaPackage {
         this.element = element;
         AnnotationReader annotation = AnnotationReader.of(element, KafkaSchemas.class);
         keepsBuilderMethods = annotation.flag("keepBuilderMethods").value();
-        SchemaSources sources = new SchemaSources(annotation, environment);
+        try {
+            readAll(new SchemaSources(annotation, environment));
+        } catch (InvalidPathException e) {
+            diagnostics.report(annotation.anchor(), Problem.SCHEMA_FOLDER_MISSING, e.getInput());
+        }
+        requireDistinct(messages, apis, diagnostics);
+    }
+
+    private void readAll(SchemaSources sources) {
         List<ImportedMessage> released = readReleases(sources);
         read(sources.current(diagnostics), sources.anchor(), diagnostics).forEach((file, message) -> {
             messages.add(message);
@@ -58,7 +67,6 @@ final class SchemaPackage {
         if (!released.isEmpty() && diagnostics.isClean()) {
             keep(released);
         }
-        requireDistinct(messages, apis, diagnostics);
     }
 
     /** Returns the messages of the latest release, with the Java API of all earlier ones. */

@@ -12,6 +12,7 @@ import dev.wirecord.processor.model.ReleasedMembers;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,8 +22,8 @@ import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
 
 /**
  * Writes a record for every schema that a {@code @KafkaSchemas} names; {@link CodecProcessor} takes the records up in the
@@ -60,15 +61,19 @@ public final class SchemasProcessor extends AbstractProcessor {
         compiled.add(round);
         Map<String, MessageDeclaration> apis = new HashMap<>();
         // In the order of their names, whatever that of the compiler is, so that problems are always the same.
-        List<SchemaPackage> packages = round.getElementsAnnotatedWith(KafkaSchemas.class).stream()
+        List<SchemaPackage> packages = new ArrayList<>();
+        ElementFilter.packagesIn(round.getElementsAnnotatedWith(KafkaSchemas.class)).stream()
                 .sorted(Comparator.comparing(Element::toString))
-                .map(element -> new SchemaPackage((PackageElement) element, processingEnv, apis))
-                .toList();
+                .forEach(element -> InternalErrors.guard(
+                        processingEnv,
+                        reporter,
+                        element,
+                        () -> packages.add(new SchemaPackage(element, processingEnv, apis))));
         WholeApis.check(packages, round);
         for (SchemaPackage schemas : packages) {
             reporter.print(schemas.diagnostics(), processingEnv.getMessager());
             if (schemas.diagnostics().isClean()) {
-                write(schemas);
+                InternalErrors.guard(processingEnv, reporter, schemas.element(), () -> write(schemas));
             }
         }
         // Unclaimed, like all annotations: see ClosingProcessor.
@@ -80,6 +85,7 @@ public final class SchemasProcessor extends AbstractProcessor {
         List<MessageModel> messages = schemas.models();
         Map<ClassName, ReleasedMembers> members = schemas.members();
         for (MessageModel message : messages) {
+            ImportedRecords.add(processingEnv, message);
             MessageModel response = response(message.schema(), messages);
             List<StructModel> withBuilder = message.isRetired()
                     ? List.of()

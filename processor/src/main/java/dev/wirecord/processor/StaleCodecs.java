@@ -3,15 +3,17 @@ package dev.wirecord.processor;
 import com.palantir.javapoet.ClassName;
 import dev.wirecord.processor.model.CodecFingerprint;
 import dev.wirecord.processor.model.MessageModel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.stream.Collectors;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.element.VariableElement;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 import javax.tools.StandardLocation;
@@ -61,14 +63,19 @@ final class StaleCodecs {
 
     private boolean isStale(TypeElement type) {
         // A processor may be about to generate the record again, and the compiler accepts its codec only once.
-        if (lastModified(StandardLocation.SOURCE_OUTPUT, ClassName.get(type).topLevelClassName(), ".java") > 0) {
+        if (ImportedRecords.isReplaced(elements, type)
+                || lastModified(
+                                StandardLocation.SOURCE_OUTPUT,
+                                ClassName.get(type).topLevelClassName(),
+                                ".java")
+                        > 0) {
             return false;
         }
-        MessagePipeline pipeline = new MessagePipeline(environment, compiled);
-        Optional<MessageModel> model = pipeline.run(type);
-        // An error must be reported. A missing type is left to the build tool, which recompiles the classes that use
-        // it.
-        return model.map(this::isStale).orElse(!pipeline.isUnresolved() || pipeline.awaitsLombok());
+        // An error or a missing type must be reported, because the provider would lose the message.
+        return new MessagePipeline(environment, compiled)
+                .run(type)
+                .map(this::isStale)
+                .orElse(true);
     }
 
     private boolean isStale(MessageModel message) {
@@ -83,18 +90,38 @@ final class StaleCodecs {
                         > lastModified(StandardLocation.CLASS_OUTPUT, name, ".class")) {
             return true;
         }
+        // Earlier releases wrote no fingerprint. Their codec may be correct, and -Xlint:processing warns if it is
+        // replaced.
+        String constants = compiled.has(codec) ? constants(codec) : classFile(name);
+        return constants.contains(CodecFingerprint.CONSTANT) && !constants.contains(CodecFingerprint.of(message));
+    }
+
+    private static String constants(TypeElement codec) {
         return ElementFilter.fieldsIn(codec.getEnclosedElements()).stream()
-                .filter(field -> field.getSimpleName().contentEquals(CodecFingerprint.CONSTANT))
-                .map(VariableElement::getConstantValue)
-                .findFirst()
-                .map(fingerprint -> !fingerprint.equals(CodecFingerprint.of(message)))
-                // Earlier releases wrote none. Their codec may be correct, and -Xlint:processing warns if it is
-                // replaced.
-                .orElse(false);
+                .map(field -> field.getSimpleName() + "=" + field.getConstantValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Returns the bytes of a class as text, which includes its constants. Listing its members would load the records
+     * nested in it, which javac then cannot compile again: see {@link ImportedRecords}.
+     */
+    private String classFile(ClassName type) {
+        try (InputStream file = environment
+                .getFiler()
+                .getResource(StandardLocation.CLASS_OUTPUT, "", path(type, ".class"))
+                .openInputStream()) {
+            return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
+        } catch (IOException | IllegalArgumentException e) {
+            return "";
+        }
     }
 
     private long lastModified(StandardLocation location, ClassName type, String extension) {
-        return ClassOutput.lastModified(
-                environment, location, type.canonicalName().replace('.', '/') + extension);
+        return ClassOutput.lastModified(environment, location, path(type, extension));
+    }
+
+    private static String path(ClassName type, String extension) {
+        return type.canonicalName().replace('.', '/') + extension;
     }
 }

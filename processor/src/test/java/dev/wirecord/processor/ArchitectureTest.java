@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,12 +26,14 @@ class ArchitectureTest {
     @ParameterizedTest
     @CsvSource({
         "declaration, annotation logical schema processor.conversion processor.model processor.diagnostic",
-        "check,       annotation logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
+        "check,       annotation logical schema processor.declaration processor.conversion processor.model"
+                + " processor.diagnostic",
         "schemas,     annotation schema schemafile processor.declaration processor.model processor.diagnostic",
         "conversion,  conversation logical schema type",
         "model,       schema processor.conversion",
         "emit,        annotation logical schema codec conversation processor.conversion processor.model",
-        "copy,        annotation logical schema schemafile processor.declaration processor.check processor.schemas processor.diagnostic",
+        "copy,        annotation logical schema schemafile processor.declaration processor.check processor.schemas"
+                + " processor.diagnostic",
         "lock,        logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "diagnostic,  ''",
     })
@@ -72,7 +75,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource({
-        "declaration, AnnotationSpec ClassName TypeName ArrayTypeName ParameterizedTypeName",
+        "declaration, AnnotationSpec ClassName TypeName ArrayTypeName ParameterizedTypeName TypeVariableName",
         "check,       ''",
         "schemas,     ClassName TypeName ArrayTypeName ParameterizedTypeName",
         "model,       ClassName TypeName",
@@ -88,6 +91,23 @@ class ArchitectureTest {
                 }
             }
         }
+    }
+
+    /** JavaPoet throws for some unresolved types, and Eclipse's compiler for some mistyped annotation values. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "\\bTypeName(\\.get\\((?!\\w+\\.(class|getClass))|::get); TypeNames.java",
+                "getElementValues; AnnotationReader.java",
+            })
+    void onlyOneClassMakesACallThatUnfinishedCodeBreaks(String call, String file) {
+        Pattern pattern = Pattern.compile(call);
+        List<String> callers = sources("").stream()
+                .filter(source -> pattern.matcher(source.text()).find())
+                .map(source -> source.file().getFileName().toString())
+                .toList();
+        assertEquals(List.of(file), callers);
     }
 
     @Test

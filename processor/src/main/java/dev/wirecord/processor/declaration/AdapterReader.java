@@ -11,11 +11,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
 import javax.lang.model.util.ElementFilter;
@@ -32,7 +34,7 @@ final class AdapterReader implements Adapter {
     AdapterReader(ReadContext context, Located<TypeMirror> adapter) {
         this.context = context;
         this.adapter = adapter;
-        this.methods = staticMethods(adapter.value(), false);
+        this.methods = staticMethods(adapter.value(), adapter.anchor().element(), false);
         this.usesInherited = true;
     }
 
@@ -40,7 +42,7 @@ final class AdapterReader implements Adapter {
     AdapterReader(ReadContext context, Located<TypeMirror> adapter, TypeMirror component) {
         this.context = context;
         this.adapter = adapter;
-        this.methods = staticMethods(adapter.value(), false);
+        this.methods = staticMethods(adapter.value(), adapter.anchor().element(), false);
         // Inherited methods do not add to the adapter's own matches, which would change the bytes of released records.
         // Nor does an own match inside a Collection replace an inherited method that converts the whole Collection.
         this.usesInherited = Adapter.candidates(component, /* inCollection= */ false)
@@ -73,7 +75,7 @@ final class AdapterReader implements Adapter {
     }
 
     private Optional<String> defect(Predicate<TypeMirror> isWanted) {
-        if (context.noteUnresolved(adapter.value()) || !(adapter.value() instanceof DeclaredType declared)) {
+        if (adapter.value().getKind() == TypeKind.ERROR || !(adapter.value() instanceof DeclaredType declared)) {
             return Optional.empty();
         }
         List<ExecutableElement> all =
@@ -103,10 +105,10 @@ final class AdapterReader implements Adapter {
 
     @Override
     public JavaType read(TypeMirror type, TypeUse use, TypeReader results) {
-        TypeName name = TypeName.get(type);
+        TypeName name = TypeNames.of(type);
         ExecutableElement toWire = toWire(type).orElseThrow();
         TypeMirror result = toWire.getReturnType();
-        JavaType inner = results.readNested(result, use);
+        JavaType inner = context.through(toWire, () -> results.readNested(result, use));
         if (!inner.isSupported()) {
             if (inner.hint() != null) {
                 report(
@@ -138,14 +140,13 @@ final class AdapterReader implements Adapter {
                 owner,
                 name,
                 named.stream().map(ClassName::get).toList(),
-                TypeName.get(result),
+                TypeNames.of(result),
                 declaresExceptions,
                 inner.conversion()));
     }
 
     /** Returns the classes that generated code names when it spells a type. */
     private Stream<TypeElement> classes(TypeMirror type) {
-        context.noteUnresolved(type);
         return switch (type.getKind()) {
             case ARRAY -> classes(((ArrayType) type).getComponentType());
             case WILDCARD ->
@@ -161,15 +162,18 @@ final class AdapterReader implements Adapter {
     }
 
     /** Returns the static methods that a class declares, followed by those that it inherits, the nearest first. */
-    private List<ExecutableElement> staticMethods(TypeMirror type, boolean isInherited) {
-        if (context.noteUnresolved(type) || !(type instanceof DeclaredType declared)) {
+    private List<ExecutableElement> staticMethods(TypeMirror type, Element referrer, boolean isInherited) {
+        if (context.noteUnresolved(type, referrer) || !(type instanceof DeclaredType declared)) {
             return List.of();
         }
         TypeElement owner = (TypeElement) declared.asElement();
+        if (ClassHierarchy.of(owner).usesLombok()) {
+            context.noteLombokAdapter(owner);
+        }
         Stream<ExecutableElement> own = ElementFilter.methodsIn(owner.getEnclosedElements()).stream()
                 .filter(method -> method.getModifiers().contains(Modifier.STATIC))
                 .filter(method -> !isInherited || !method.getModifiers().contains(Modifier.PRIVATE));
-        return Stream.concat(own, staticMethods(owner.getSuperclass(), true).stream())
+        return Stream.concat(own, staticMethods(owner.getSuperclass(), owner, true).stream())
                 .toList();
     }
 
@@ -191,7 +195,7 @@ final class AdapterReader implements Adapter {
     }
 
     private static boolean isSame(TypeMirror one, TypeMirror other) {
-        return TypeName.get(one).box().equals(TypeName.get(other).box());
+        return TypeNames.of(one).box().equals(TypeNames.of(other).box());
     }
 
     private void report(String missing, String signature) {

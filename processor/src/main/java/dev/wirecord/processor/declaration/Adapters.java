@@ -73,8 +73,7 @@ final class Adapters {
         }
         Adapter own =
                 BuiltInAdapter.of(context, named, synthetic).orElseGet(() -> new AdapterReader(context, named, type));
-        boolean isResolved = !context.noteUnresolved(named.value())
-                && Adapter.candidates(type).noneMatch(context::noteUnresolved);
+        boolean isResolved = !context.noteUnresolved(named.value()) && !context.noteUnresolved(type);
         if (isResolved && Adapter.candidates(type).anyMatch(own::matches)) {
             return Optional.of(each -> preferring(own, each));
         }

@@ -9,13 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
 
 /** Reads the values of one annotation, or of its absence, and remembers where each of them stands. */
 public final class AnnotationReader {
@@ -60,7 +64,45 @@ public final class AnnotationReader {
 
     /** Whether a value names something that does not exist, or not yet. Javac reports it if it never does. */
     public boolean isUnresolved() {
-        return mirror != null && mirror.getElementValues().values().stream().anyMatch(AnnotationReader::isUnresolved);
+        return unresolved().isPresent();
+    }
+
+    /**
+     * Describes the first attribute that has no usable value. Eclipse's compiler also runs processors on annotations
+     * that javac rejects first, with a value of another type, or without a required one.
+     */
+    Optional<String> unresolved() {
+        if (mirror == null) {
+            return Optional.empty();
+        }
+        Element type = mirror.getAnnotationType().asElement();
+        if (readValues(mirror).isEmpty()) {
+            return Optional.of("a value of @" + type.getSimpleName());
+        }
+        List<String> written = attributes();
+        Stream<ExecutableElement> missing = ElementFilter.methodsIn(type.getEnclosedElements()).stream()
+                .filter(each -> !written.contains(each.getSimpleName().toString()) && each.getDefaultValue() == null);
+        Stream<ExecutableElement> unusable = elementValues(mirror).entrySet().stream()
+                .filter(each -> !isUsable(each.getValue(), each.getKey().getReturnType()))
+                .map(Map.Entry::getKey);
+        return Stream.concat(unusable, missing)
+                .findFirst()
+                .map(attribute -> "the `" + attribute.getSimpleName() + "` of @" + type.getSimpleName());
+    }
+
+    /** Returns the written values of any annotation, or none if the compiler cannot convert one of them. */
+    static Map<? extends ExecutableElement, ? extends AnnotationValue> elementValues(AnnotationMirror mirror) {
+        return readValues(mirror).orElse(Map.of());
+    }
+
+    private static Optional<Map<? extends ExecutableElement, ? extends AnnotationValue>> readValues(
+            AnnotationMirror mirror) {
+        try {
+            return Optional.of(mirror.getElementValues());
+        } catch (RuntimeException e) {
+            // Eclipse's compiler throws for a number or a string in a boolean attribute, which it also reports.
+            return Optional.empty();
+        }
     }
 
     /** For a constant that it cannot resolve, javac returns a string. Unlike a real one, it prints without quotes. */
@@ -68,6 +110,28 @@ public final class AnnotationReader {
         return value.getValue() instanceof List<?> values
                 ? values.stream().anyMatch(each -> isUnresolved((AnnotationValue) each))
                 : value.toString().equals("<error>");
+    }
+
+    private static boolean isUsable(AnnotationValue value, TypeMirror attribute) {
+        Object content = value.getValue();
+        if (attribute instanceof ArrayType array) {
+            return content instanceof List<?> values
+                    && values.stream().allMatch(each -> isUsable((AnnotationValue) each, array.getComponentType()));
+        }
+        if (attribute.getKind().isPrimitive()) {
+            return attribute.getKind() == TypeKind.BOOLEAN ? content instanceof Boolean : content instanceof Number;
+        }
+        if (attribute.getKind() != TypeKind.DECLARED) {
+            // A class file of a later release may have an attribute that the annotation on the class path lacks.
+            return true;
+        }
+        return switch (TypeNames.qualified(attribute)) {
+            case "java.lang.String" -> content instanceof String && !isUnresolved(value);
+            case "java.lang.Class" -> content instanceof TypeMirror;
+            default ->
+                content instanceof VariableElement constant
+                        && TypeNames.qualified(constant.asType()).equals(TypeNames.qualified(attribute));
+        };
     }
 
     boolean isPresent() {
@@ -132,7 +196,7 @@ public final class AnnotationReader {
     List<String> attributes() {
         return mirror == null
                 ? List.of()
-                : mirror.getElementValues().keySet().stream()
+                : elementValues(mirror).keySet().stream()
                         .map(each -> each.getSimpleName().toString())
                         .toList();
     }
@@ -141,7 +205,7 @@ public final class AnnotationReader {
     Map<String, Object> values() {
         Map<String, Object> values = new HashMap<>();
         if (mirror != null) {
-            mirror.getElementValues()
+            elementValues(mirror)
                     .forEach((attribute, value) ->
                             values.put(attribute.getSimpleName().toString(), value.getValue()));
         }
@@ -174,9 +238,9 @@ public final class AnnotationReader {
             return null;
         }
         for (Map.Entry<? extends ExecutableElement, ? extends AnnotationValue> each :
-                mirror.getElementValues().entrySet()) {
+                elementValues(mirror).entrySet()) {
             if (each.getKey().getSimpleName().contentEquals(name)) {
-                return isUnresolved(each.getValue()) ? null : each.getValue();
+                return isUsable(each.getValue(), each.getKey().getReturnType()) ? each.getValue() : null;
             }
         }
         return null;

@@ -48,12 +48,12 @@ record BuiltInAdapter(
 
     @Override
     public boolean matches(TypeMirror type) {
-        return readers.containsKey(TypeName.get(type));
+        return readers.containsKey(TypeNames.of(type));
     }
 
     @Override
     public JavaType read(TypeMirror type, TypeUse use, TypeReader results) {
-        return Objects.requireNonNull(readers.get(TypeName.get(type))).apply(use);
+        return Objects.requireNonNull(readers.get(TypeNames.of(type))).apply(use);
     }
 
     @Override

@@ -114,7 +114,7 @@ final class ClassChecks {
         String property = name(getter).replaceFirst("get|is", "");
         String field = Character.toLowerCase(property.charAt(0)) + property.substring(1);
         hierarchy
-                .method("set" + property, TypeName.get(getter.getReturnType()))
+                .method("set" + property, TypeNames.of(getter.getReturnType()))
                 .filter(setter -> !setter.getModifiers().contains(Modifier.PRIVATE)
                         && !getter.getModifiers().contains(Modifier.PRIVATE))
                 .filter(setter -> JsonOmission.of(hierarchy, List.of(getter, setter), field, List.of(field))

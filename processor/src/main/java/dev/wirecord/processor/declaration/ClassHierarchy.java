@@ -31,7 +31,7 @@ record ClassHierarchy(List<TypeElement> classes) {
         List<TypeElement> classes = new ArrayList<>(List.of(type));
         TypeElement each = type;
         while (each.getSuperclass().getKind() == TypeKind.DECLARED
-                && !TypeName.get(each.getSuperclass()).toString().equals(Object.class.getName())) {
+                && !TypeNames.of(each.getSuperclass()).toString().equals(Object.class.getName())) {
             each = (TypeElement) ((DeclaredType) each.getSuperclass()).asElement();
             classes.add(each);
         }
@@ -68,7 +68,7 @@ record ClassHierarchy(List<TypeElement> classes) {
         Stream<ExecutableElement> factories = ElementFilter.methodsIn(type.getEnclosedElements()).stream()
                 .filter(method -> method.getModifiers().contains(Modifier.STATIC)
                         && JsonAnnotations.isCreator(method)
-                        && TypeName.get(method.getReturnType()).equals(typeOf(type)));
+                        && TypeNames.of(method.getReturnType()).equals(typeOf(type)));
         return Stream.concat(ElementFilter.constructorsIn(type.getEnclosedElements()).stream(), factories)
                 .toList();
     }
@@ -137,6 +137,6 @@ record ClassHierarchy(List<TypeElement> classes) {
     }
 
     static TypeName typeOf(Element variable) {
-        return TypeName.get(variable.asType());
+        return TypeNames.of(variable.asType());
     }
 }

@@ -1,6 +1,5 @@
 package dev.wirecord.processor.declaration;
 
-import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.util.HashSet;
 import java.util.List;
@@ -87,13 +86,13 @@ final class ClassMembers {
     }
 
     boolean hasType(VariableElement field, TypeMirror type) {
-        return TypeName.get(typeOf(field)).equals(TypeName.get(type));
+        return TypeNames.of(typeOf(field)).equals(TypeNames.of(type));
     }
 
     /** Returns whether a parameter has the field's type, its box, or that type with wildcards. */
     boolean fits(VariableElement field, TypeMirror parameter) {
         boolean isBox = field.asType().getKind().isPrimitive()
-                && TypeName.get(field.asType()).box().toString().equals(TypeNames.qualified(parameter));
+                && TypeNames.of(field.asType()).box().toString().equals(TypeNames.qualified(parameter));
         return hasType(field, parameter) || isBox || isVariant(typeOf(field), parameter);
     }
 

@@ -49,8 +49,8 @@ final class ClassReader {
 
     StructMembers read(TypeElement type, SourceAnchor use) {
         ClassHierarchy hierarchy = ClassHierarchy.of(type);
-        hierarchy.classes().forEach(each -> context.noteUnresolved(each.getSuperclass()));
-        hierarchy.storedFields().forEach(field -> context.noteUnresolved(field.asType()));
+        hierarchy.classes().forEach(each -> context.noteUnresolved(each.getSuperclass(), each));
+        hierarchy.storedFields().forEach(field -> context.noteUnresolved(field.asType(), field));
         if (hierarchy.usesLombok()) {
             context.noteLombok(hierarchy.classes());
         }

@@ -56,7 +56,8 @@ final class ComponentReader {
         AnnotationReader annotation = context.isByName() ? withoutEncodings(written, label) : written;
         Located<String> name = name(annotation, field, owner);
         TypeUse use = new TypeUse(field, name.value(), annotation);
-        JavaType type = types.withAdapter(annotation, javaType, reader -> reader.read(javaType, use));
+        JavaType type = context.through(
+                field, () -> types.withAdapter(annotation, javaType, reader -> reader.read(javaType, use)));
         Located<Integer> tag = annotation.number("tag", -1);
         if (!context.isByName() || type.carrier() == Carrier.TAGGED_FIELDS) {
             return lower(new Source(component, label, about, name, tag, use), annotation, type, null);
@@ -81,7 +82,8 @@ final class ComponentReader {
     /** Returns the name of a property without {@code @KafkaField(name)}, and reports annotations that disagree on it. */
     private String storedName(Property property) {
         JsonAnnotations.all(property.members(), "JsonProperty")
-                .forEach(mirror -> mirror.getElementValues().values().forEach(context::noteUnresolved));
+                .flatMap(mirror -> AnnotationReader.elementValues(mirror).values().stream())
+                .forEach(value -> context.noteUnresolved(value, property.field()));
         List<String> annotated = JsonNaming.annotated(property.members());
         if (annotated.size() > 1) {
             context.report(

@@ -76,9 +76,24 @@ public final class DeclarationReader {
         return context.isUnresolved();
     }
 
+    /** Returns what does not exist, in the order of reading. */
+    public List<Unresolved> unresolved() {
+        return context.unresolved();
+    }
+
+    /** Returns the fields that were being read when an exception was thrown. */
+    public List<Element> path() {
+        return context.path();
+    }
+
     /** Returns the classes that were read and whose members Lombok may change. */
     public Set<TypeElement> lombokClasses() {
         return context.lombokClasses();
+    }
+
+    /** Returns the adapters that were read and whose methods Lombok may change. */
+    public Set<TypeElement> lombokAdapters() {
+        return context.lombokAdapters();
     }
 
     /** Returns whether a type is a class that can be an event or a part of one. */
@@ -111,12 +126,11 @@ public final class DeclarationReader {
     /** What the record names as its answer, or null. */
     private ResponseDeclaration readResponse(TypeElement element) {
         for (TypeMirror implemented : element.getInterfaces()) {
-            DeclaredType type = (DeclaredType) implemented;
-            boolean isRequest =
-                    ((TypeElement) type.asElement()).getQualifiedName().contentEquals(KAFKA_REQUEST);
-            if (isRequest && !type.getTypeArguments().isEmpty()) {
+            if (implemented instanceof DeclaredType type
+                    && TypeNames.qualified(type).equals(KAFKA_REQUEST)
+                    && !type.getTypeArguments().isEmpty()) {
                 TypeMirror response = type.getTypeArguments().get(0);
-                context.noteUnresolved(response);
+                context.noteUnresolved(response, element);
                 return response.getKind() == TypeKind.DECLARED ? response((DeclaredType) response) : null;
             }
         }

@@ -59,7 +59,7 @@ final class EnumReader {
         CodeTable<? extends Element> table = new CodeTable<>(context, constants);
         Optional<Located<TypeMirror>> written =
                 context.annotation(type, KafkaEnum.class).type("type");
-        TypeName width = written.map(each -> TypeName.get(each.value())).orElse(TypeName.BYTE);
+        TypeName width = written.map(each -> TypeNames.of(each.value())).orElse(TypeName.BYTE);
         if (!WIDTHS.contains(width)) {
             context.report(written.orElseThrow().anchor(), TypeProblem.ENUM_WIDTH, TypeNames.simple(width));
             return Optional.empty();

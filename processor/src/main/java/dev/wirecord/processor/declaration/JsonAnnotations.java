@@ -69,7 +69,7 @@ final class JsonAnnotations {
 
     /** Returns the written values of an attribute, which may be an array. */
     static Stream<Object> values(AnnotationMirror mirror, String attribute) {
-        return mirror.getElementValues().entrySet().stream()
+        return AnnotationReader.elementValues(mirror).entrySet().stream()
                 .filter(entry -> entry.getKey().getSimpleName().contentEquals(attribute))
                 .map(entry -> entry.getValue().getValue())
                 .flatMap(value -> value instanceof List<?> list

@@ -72,7 +72,7 @@ public final class Nullness {
     }
 
     private static List<TypeName> types(List<? extends Element> elements) {
-        return elements.stream().map(element -> TypeName.get(element.asType())).toList();
+        return elements.stream().map(element -> TypeNames.of(element.asType())).toList();
     }
 
     private static boolean typeHasAny(TypeMirror type, Set<String> annotations) {

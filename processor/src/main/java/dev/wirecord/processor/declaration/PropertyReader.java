@@ -108,7 +108,7 @@ final class PropertyReader {
         }
         String name = name(field);
         boolean isBoolean =
-                TypeName.get(field.asType()).withoutAnnotations().box().equals(TypeName.BOOLEAN.box());
+                TypeNames.of(field.asType()).withoutAnnotations().box().equals(TypeName.BOOLEAN.box());
         return TypeNames.fieldName(isBoolean && name.matches("is\\p{Lu}.*") ? name.substring("is".length()) : name);
     }
 

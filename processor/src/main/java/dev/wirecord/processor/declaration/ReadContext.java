@@ -5,6 +5,9 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.ProblemType;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,10 +40,12 @@ final class ReadContext {
     private final TypeElement root;
     private final Set<TypeElement> open = new HashSet<>();
     private final Set<TypeElement> lombokClasses = new HashSet<>();
+    private final Set<TypeElement> lombokAdapters = new HashSet<>();
     private final Map<TypeElement, Map<Element, Property>> properties = new HashMap<>();
     private final boolean isEvent;
     private final boolean isByName;
-    private boolean unresolved;
+    private final Deque<Element> path = new ArrayDeque<>();
+    private final List<Unresolved> unresolved = new ArrayList<>();
 
     ReadContext(Elements elements, Types types, Diagnostics diagnostics, TypeElement root) {
         this.types = types;
@@ -101,7 +106,7 @@ final class ReadContext {
 
     AnnotationReader annotation(Element element, Class<?> annotation) {
         AnnotationReader reader = AnnotationReader.of(element, annotation);
-        unresolved |= reader.isUnresolved();
+        reader.unresolved().ifPresent(name -> noteUnresolved(name, element));
         return reader;
     }
 
@@ -119,20 +124,55 @@ final class ReadContext {
         return elements.getTypeElement(elements.getModuleOf(element), Generated.class.getName()) == null;
     }
 
-    /** Notes a type that does not exist yet, and returns whether {@code type} is one. */
+    /** Reads what a struct, a field or an adapter's method declares, which becomes the owner of the types that are noted meanwhile. */
+    <T> T through(Element member, Supplier<T> reader) {
+        path.addLast(member);
+        T result = reader.get();
+        path.removeLast();
+        return result;
+    }
+
+    /** Notes a type of the current field or method if a part of it does not exist yet, and returns whether that is so. */
     boolean noteUnresolved(TypeMirror type) {
+        return TypeNames.unresolvedPart(type)
+                .filter(part -> noteUnresolved(part, path.isEmpty() ? root : path.getLast()))
+                .isPresent();
+    }
+
+    /**
+     * Notes a type that {@code owner} refers to if it does not exist yet, and returns whether that is so. Its type arguments
+     * do not count, because those of a supertype may be classes that are generated for this message.
+     */
+    boolean noteUnresolved(TypeMirror type, Element owner) {
         boolean isError = type.getKind() == TypeKind.ERROR;
-        unresolved |= isError;
+        if (isError) {
+            noteUnresolved(type.toString(), owner);
+        }
         return isError;
     }
 
     /** Notes an annotation value if it names a constant that does not exist yet. */
-    void noteUnresolved(AnnotationValue value) {
-        unresolved |= AnnotationReader.isUnresolved(value);
+    void noteUnresolved(AnnotationValue value, Element owner) {
+        if (AnnotationReader.isUnresolved(value)) {
+            noteUnresolved("a constant", owner);
+        }
+    }
+
+    private void noteUnresolved(String name, Element owner) {
+        unresolved.add(new Unresolved(name, owner, path()));
     }
 
     boolean isUnresolved() {
-        return unresolved;
+        return !unresolved.isEmpty();
+    }
+
+    /** Returns the structs, fields and adapter methods that are being read, or were when an exception was thrown. */
+    List<Element> path() {
+        return List.copyOf(path);
+    }
+
+    List<Unresolved> unresolved() {
+        return List.copyOf(unresolved);
     }
 
     /** Notes classes whose members Lombok may change. */
@@ -142,6 +182,15 @@ final class ReadContext {
 
     Set<TypeElement> lombokClasses() {
         return Set.copyOf(lombokClasses);
+    }
+
+    /** Notes an adapter whose methods Lombok may change. */
+    void noteLombokAdapter(TypeElement adapter) {
+        lombokAdapters.add(adapter);
+    }
+
+    Set<TypeElement> lombokAdapters() {
+        return Set.copyOf(lombokAdapters);
     }
 
     void report(SourceAnchor anchor, ProblemType problem, Object... facts) {
@@ -158,7 +207,7 @@ final class ReadContext {
                     use.element().getSimpleName());
             return Optional.empty();
         }
-        T result = reader.get();
+        T result = through(record, reader);
         open.remove(record);
         return Optional.of(result);
     }

@@ -108,7 +108,7 @@ final class SealedReader {
 
     /** Reports what is wrong with the interface, and returns its codes if nothing is. */
     Optional<CodeTable<TypeElement>> check(SourceAnchor use, boolean allowsClasses) {
-        if (type.getPermittedSubclasses().stream().anyMatch(context::noteUnresolved)) {
+        if (type.getPermittedSubclasses().stream().anyMatch(each -> context.noteUnresolved(each, type))) {
             return Optional.empty();
         }
         // Sorted, because compilers list the subclasses in different orders.
@@ -216,7 +216,8 @@ final class SealedReader {
                 ? "record " + name + "(TaggedFields fields)"
                 : "final class " + name + " extends " + sealed.getSimpleName()
                         + " { private final TaggedFields fields; public " + name
-                        + "(TaggedFields fields) { this.fields = fields; } public TaggedFields fields() { return fields; } }";
+                        + "(TaggedFields fields) { this.fields = fields; } public TaggedFields fields() { return"
+                        + " fields; } }";
     }
 
     /** Returns the method with a fallback's {@code TaggedFields}; empty unless those are its only own state. */

@@ -99,6 +99,7 @@ public final class TypeAnnotations {
             return;
         }
         List<TypeElement> sealed = supertypes.stream()
+                .filter(DeclaredType.class::isInstance)
                 .map(each -> (TypeElement) ((DeclaredType) each).asElement())
                 .filter(SealedReader::isSealed)
                 .toList();

@@ -21,7 +21,7 @@ final class TypeHints {
     private TypeHints() {}
 
     static String forType(TypeMirror type) {
-        TypeName name = TypeName.get(type);
+        TypeName name = TypeNames.of(type);
         String simple = TypeNames.simple(name);
         if (type.getKind() == TypeKind.TYPEVAR) {
             return "a concrete type";

@@ -72,7 +72,7 @@ final class TypeReader {
     JavaType withAdapter(AnnotationReader component, TypeMirror type, Function<TypeReader, JavaType> reader) {
         return adapters.forComponent(component, type)
                 .map(found -> reader.apply(new TypeReader(this, found)))
-                .orElseGet(() -> JavaType.unsupported(TypeName.get(type), null));
+                .orElseGet(() -> JavaType.unsupported(TypeNames.of(type), null));
     }
 
     private TypeReader withoutAdapters() {
@@ -81,7 +81,7 @@ final class TypeReader {
 
     /** Reads the type of a component. */
     JavaType read(TypeMirror type, TypeUse use) {
-        TypeName name = TypeName.get(type);
+        TypeName name = TypeNames.of(type);
         if (context.noteUnresolved(type)) {
             return JavaType.unresolved(name);
         }
@@ -106,7 +106,7 @@ final class TypeReader {
 
     /** Reads a type inside another, where a boxed primitive is never null and stands for the primitive. */
     JavaType readNested(TypeMirror type, TypeUse use) {
-        TypeName name = TypeName.get(type);
+        TypeName name = TypeNames.of(type);
         if (name.isBoxedPrimitive() && matcher.find(type).isEmpty()) {
             return primitive(name.unbox()).orElseGet(() -> unsupported(type));
         }
@@ -140,7 +140,7 @@ final class TypeReader {
 
     /** Reads free-form JSON in an event by name, unless an adapter converts a part of it or may have been meant to. */
     private Optional<JavaType> implicitJson(TypeMirror type) {
-        TypeName name = TypeName.get(type);
+        TypeName name = TypeNames.of(type);
         return JsonConversion.IMPLICIT.stream()
                 .filter(json -> context.isByName() && json.javaType().equals(name))
                 .filter(json -> Adapter.candidates(type)
@@ -153,8 +153,8 @@ final class TypeReader {
     }
 
     private JavaType array(ArrayType type, TypeUse use) {
-        TypeName name = TypeName.get(type);
-        TypeName component = TypeName.get(type.getComponentType());
+        TypeName name = TypeNames.of(type);
+        TypeName component = TypeNames.of(type.getComponentType());
         ScalarType element = PRIMITIVES.get(component);
         if (element == ScalarType.INT8) {
             return JavaType.of(name, Carrier.BYTE_ARRAY, ScalarType.BYTES);
@@ -167,11 +167,11 @@ final class TypeReader {
 
     /** Returns whether an array has a Kafka type of its own, so that its elements are not converted. */
     static boolean isEncodedAsIs(ArrayType type) {
-        return PRIMITIVES.containsKey(TypeName.get(type.getComponentType()));
+        return PRIMITIVES.containsKey(TypeNames.of(type.getComponentType()));
     }
 
     private JavaType declared(DeclaredType type, TypeUse use) {
-        TypeName name = TypeName.get(type);
+        TypeName name = TypeNames.of(type);
         return switch (TypeNames.qualified(type)) {
             case "java.lang.String" -> JavaType.of(name, Carrier.VALUE, ScalarType.STRING);
             case "java.util.UUID" -> JavaType.of(name, Carrier.VALUE, ScalarType.UUID);
@@ -217,12 +217,12 @@ final class TypeReader {
     /** Reads a generic type, given its first type argument. */
     private JavaType generic(DeclaredType type, TypeUse use, UnaryOperator<JavaType> reader) {
         return type.getTypeArguments().isEmpty()
-                ? JavaType.unsupported(TypeName.get(type), TypeNames.simple(type) + " with the type of its elements")
+                ? JavaType.unsupported(TypeNames.of(type), TypeNames.simple(type) + " with the type of its elements")
                 : reader.apply(readNested(type.getTypeArguments().get(0), use));
     }
 
     private JavaType openEnum(DeclaredType type, TypeUse use) {
-        TypeName name = TypeName.get(type);
+        TypeName name = TypeNames.of(type);
         if (type.getTypeArguments().isEmpty()) {
             return JavaType.unsupported(name, "OpenEnum with an enum as its type argument");
         }
@@ -248,12 +248,12 @@ final class TypeReader {
         if (SealedReader.isUnion(context, adapters, type)) {
             NestedMessages.check(context, adapters, element, use.anchor());
             return synthetic.shared(
-                    TypeName.get(type),
+                    TypeNames.of(type),
                     () -> context.inside(
                                     element,
                                     use.anchor(),
                                     () -> new SealedReader(context, element).read(use.part(""), synthetic, records))
-                            .orElseGet(() -> JavaType.unsupported(TypeName.get(type), null)));
+                            .orElseGet(() -> JavaType.unsupported(TypeNames.of(type), null)));
         }
         if (element.getKind() != ElementKind.RECORD) {
             return ClassReader.isStruct(context, adapters, type)
@@ -266,6 +266,6 @@ final class TypeReader {
     }
 
     private JavaType unsupported(TypeMirror type) {
-        return JavaType.unsupported(TypeName.get(type), adapters.hintFor(type));
+        return JavaType.unsupported(TypeNames.of(type), adapters.hintFor(type));
     }
 }

@@ -1,7 +1,6 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.TypeName;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
@@ -41,7 +40,9 @@ final class WrapperReader {
         JavaType inner = context.inside(
                         record,
                         use.anchor(),
-                        () -> types.withAdapter(annotation(), type, reader -> reader.readNested(type, use)))
+                        () -> context.through(
+                                RecordElements.fieldBehind(component),
+                                () -> types.withAdapter(annotation(), type, reader -> reader.readNested(type, use))))
                 .orElse(reported);
         if (inner.hint() != null) {
             context.report(
@@ -54,7 +55,7 @@ final class WrapperReader {
                 ? inner.convertedBy(new WrapperConversion(
                         name,
                         component.getSimpleName().toString(),
-                        TypeName.get(type),
+                        TypeNames.of(type),
                         RecordElements.isOverloaded(record),
                         inner.conversion()))
                 : reported;

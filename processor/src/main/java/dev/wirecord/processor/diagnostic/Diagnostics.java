@@ -1,5 +1,7 @@
 package dev.wirecord.processor.diagnostic;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import javax.tools.Diagnostic.Kind;
@@ -41,6 +43,15 @@ public final class Diagnostics {
             found.add(
                     new Found(anchor, problem.kind(), problem.text(anchor.place(), facts), isEssential || isAboutData));
         }
+    }
+
+    /** Reports an exception of the processor itself. It is no {@link ProblemType}, because no known input causes it. */
+    public void reportInternalError(SourceAnchor anchor, RuntimeException exception) {
+        StringWriter trace = new StringWriter();
+        exception.printStackTrace(new PrintWriter(trace));
+        String text = "[InternalError] Wirecord's processor failed on " + anchor.element()
+                + ". Please report this as a bug, with that declaration and this stack trace: " + trace;
+        found.add(new Found(anchor, Kind.ERROR, text.strip(), true));
     }
 
     /** Adds the errors of another collection, without its warnings and notes. */

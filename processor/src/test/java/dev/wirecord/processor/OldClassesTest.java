@@ -1,0 +1,107 @@
+package dev.wirecord.processor;
+
+import static dev.wirecord.processor.fixture.Sources.message;
+import static dev.wirecord.processor.fixture.Sources.source;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.testing.compile.JavaFileObjects;
+import dev.wirecord.processor.fixture.OtherJdk;
+import dev.wirecord.processor.fixture.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A compilation over old classes gives the result of a clean one, or an error that advises cleaning. */
+public class OldClassesTest {
+
+    @TempDir
+    private Path directory;
+
+    /** Imports two schemas twice into one directory, and prints the output of the second compilation. */
+    public static void main(String[] args) throws IOException {
+        System.out.println(importTwice(Path.of(args[0])));
+    }
+
+    private static String importTwice(Path directory) throws IOException {
+        for (String name : new String[] {"Gate", "Door"}) {
+            Files.writeString(directory.resolve(name + ".json"), """
+                { "type": "data", "name": "%s", "validVersions": "0-1", "flexibleVersions": "1+", "fields": [
+                  { "name": "Lane", "type": "uint16", "versions": "1+", "tag": 0, "taggedVersions": "1+" } ] }
+                """.formatted(name));
+        }
+        Workspace workspace = new Workspace(Files.createDirectory(directory.resolve("classes")))
+                .withOption("-Awirecord.schemas=" + directory);
+        JavaFileObject importer = JavaFileObjects.forSourceString(
+                "gate.package-info", "@dev.wirecord.annotation.KafkaSchemas package gate;");
+        assertEquals("", workspace.compile(importer));
+        return workspace.compile(importer);
+    }
+
+    @Test
+    void importingAgainGivesOneErrorThatAdvisesCleaning() throws IOException {
+        assertAdvisesCleaning(importTwice(directory));
+    }
+
+    /** This javac drops the annotations of the new record without any error of its own. */
+    @Test
+    @Tag("jdk")
+    void aLaterJavacGivesThatErrorToo() {
+        assertAdvisesCleaning(String.join("\n", OtherJdk.require(21).run(OldClassesTest.class, directory.toString())));
+    }
+
+    private static void assertAdvisesCleaning(String log) {
+        assertTrue(log.contains("[SchemaClassesStale]") && log.contains("mvn clean"), log);
+        assertTrue(log.strip().endsWith("1 error"), log);
+    }
+
+    @Test
+    void theExportFollowsANestedRecord() throws IOException {
+        Workspace workspace = new Workspace(directory).withOption("-Awirecord.export=" + directory.resolve("schemas"));
+        assertEquals("", workspace.compile(message("shop.Cart", "Line line"), line("String sku")));
+
+        assertEquals("", workspace.compile(line("String sku, String color")));
+
+        assertTrue(Files.readString(directory.resolve("schemas/Cart.json")).contains("\"Color\""));
+    }
+
+    /** The entries of a map are a record inside the codec, which javac 17 cannot compile once it has loaded the old one. */
+    @Test
+    void aStaleCodecWithANestedRecordCompiles() {
+        Workspace workspace = new Workspace(directory);
+        assertEquals(
+                "", workspace.compile(message("shop.Cart", "java.util.Map<String, Line> lines"), line("String sku")));
+
+        assertEquals("", workspace.compile(line("String sku, String color")));
+    }
+
+    @Test
+    void aStructIsCheckedWithItsEventAlsoWhenItIsCompiledAlone() throws IOException {
+        JavaFileObject event = source(
+                "shop.Cart",
+                "@SuppressWarnings(\"wirecord\") @KafkaEvent(adapters = Cart.class) public record Cart(Line line) {"
+                        + " static String toWire(StringBuilder text) { return text.toString(); }"
+                        + " static StringBuilder fromWire(String text) { return new StringBuilder(text); } }");
+        JavaFileObject line =
+                source("shop.Line", "@KafkaStruct(name = \"Item\") public record Line(StringBuilder note) {}");
+        Workspace workspace = new Workspace(directory);
+        assertEquals("", workspace.compile(event, line));
+        String builder = Files.readString(directory.resolve("shop/LineBuilder.java"));
+        Files.delete(directory.resolve("shop/LineBuilder.java"));
+        Files.delete(directory.resolve("shop/CartCodec.java"));
+
+        assertEquals("", workspace.compile(line));
+
+        assertEquals(builder, Files.readString(directory.resolve("shop/LineBuilder.java")));
+        assertFalse(Files.exists(directory.resolve("shop/CartCodec.java")));
+    }
+
+    private static JavaFileObject line(String components) {
+        return source("shop.Line", "public record Line(" + components + ") {}");
+    }
+}
