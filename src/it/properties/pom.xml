@@ -59,6 +59,11 @@
       <artifactId>compile-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.jdt</groupId>
+      <artifactId>ecj</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Merges wire locks as Git does, on machines without Git too. -->
     <dependency>
       <groupId>org.eclipse.jgit</groupId>

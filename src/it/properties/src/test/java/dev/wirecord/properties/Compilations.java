@@ -24,7 +24,7 @@ import javax.tools.JavaFileObject;
 /** Compiles as a user's build does, into memory. */
 final class Compilations {
 
-    private static final List<File> CLASS_PATH = List.of(
+    static final List<File> CLASS_PATH = List.of(
             home(KafkaMessage.class),
             home(MessageCodec.class),
             home(AsJson.class),
@@ -104,14 +104,14 @@ final class Compilations {
     }
 
     /** Ours, as a compiler finds them. */
-    private static List<Processor> processors() {
+    static List<Processor> processors() {
         return ServiceLoader.load(Processor.class).stream()
                 .filter(each -> each.type().getPackageName().startsWith("dev.wirecord."))
                 .map(ServiceLoader.Provider::get)
                 .toList();
     }
 
-    private static File home(Class<?> type) {
+    static File home(Class<?> type) {
         try {
             return Path.of(type.getProtectionDomain()
                             .getCodeSource()

@@ -103,11 +103,13 @@ class DeclarationsTest {
         });
     }
 
-    /** Returns the bytes of random values in every version. */
     private static List<String> encodings(Declaration event, ClassLoader loader, long seed)
             throws ReflectiveOperationException {
-        @SuppressWarnings("unchecked") // it only gets values of its own loader
-        MessageCodec<Object> codec = (MessageCodec<Object>) CompiledDeclarations.codec(event, loader);
+        return encodings(CompiledDeclarations.codec(event, loader), event, loader, seed);
+    }
+
+    /** Returns the bytes of random values in every version. */
+    static <T> List<String> encodings(MessageCodec<T> codec, Declaration event, ClassLoader loader, long seed) {
         List<String> encodings = new ArrayList<>();
         for (int version = event.versions().lowest();
                 version <= event.versions().highest();
@@ -115,7 +117,8 @@ class DeclarationsTest {
             DeclarationValues values =
                     new DeclarationValues(new JavaObjects(loader), event, version, seed, Set.of(Extra.values()));
             for (int i = 0; i < VALUES_PER_VERSION; i++) {
-                encodings.add(HexFormat.of().formatHex(codec.at(version).encode(values.next(event.body()))));
+                T value = codec.recordType().cast(values.next(event.body()));
+                encodings.add(HexFormat.of().formatHex(codec.at(version).encode(value)));
             }
         }
         return encodings;
