@@ -8,6 +8,7 @@ import com.google.testing.compile.Compilation;
 import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.CompiledCode;
+import dev.wirecord.processor.fixture.Folders;
 import dev.wirecord.schema.MessageSchema;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -103,7 +104,7 @@ class SchemaFilesTest {
         assertEquals(
                 Stream.of("A.json", "B.json")
                         .map(
-                                name -> "[SchemaUnreadable] " + folder.resolve(name)
+                                name -> "[SchemaUnreadable] " + Folders.withSlashes(folder.resolve(name))
                                         + ": The schema cannot be read: It is not encoded in UTF-8 or UTF-16. Correct the file.")
                         .toList(),
                 problems.toList());
@@ -132,6 +133,6 @@ class SchemaFilesTest {
         assertEquals(7, code.codec("RoofLog").versions().highest());
         assertThrows(RuntimeException.class, () -> code.codec("OldLog"));
         assertThat(compile("folders = {\"kafka\", \"fork\"}"))
-                .hadErrorContaining("[SchemaNameTaken] " + folder + "/fork/gatelog.json:1");
+                .hadErrorContaining("[SchemaNameTaken] " + Folders.withSlashes(folder) + "/fork/gatelog.json:1");
     }
 }

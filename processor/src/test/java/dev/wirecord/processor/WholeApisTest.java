@@ -10,6 +10,7 @@ import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.CompiledCode;
+import dev.wirecord.processor.fixture.Folders;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -70,7 +71,7 @@ class WholeApisTest {
         for (String type : List.of("request QuotaRequest", "response QuotaResponse")) {
             String file = type.substring(type.indexOf(' ') + 1) + ".json";
             assertThat(compilation)
-                    .hadErrorContaining("[SchemaKeyTaken] " + folder + "/two/" + file
+                    .hadErrorContaining("[SchemaKeyTaken] " + Folders.withSlashes(folder) + "/two/" + file
                             + ":1: API key 900 is already used by the " + type + " of package org.example.one, but");
         }
     }

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * A message of the compiler, printed as one line: where it is, and every word of it. In an input it stands under the
@@ -16,6 +17,7 @@ import javax.tools.JavaFileObject;
 final class Expectation {
 
     private static final Pattern CARET = Pattern.compile(" *// *\\^ (?:(warning|note) )?(\\[.*)");
+    private static final Pattern WINDOWS_PATH = Pattern.compile("src\\\\test\\\\\\S+");
 
     private Expectation() {}
 
@@ -43,7 +45,19 @@ final class Expectation {
                 ? "(no-file)"
                 : Path.of(given.getSource().getName()).getFileName().toString();
         String kind = given.getKind().toString();
-        return line(file, given.getLineNumber(), given.getColumnNumber(), kind, given.getMessage(Locale.ROOT));
+        return line(
+                file, given.getLineNumber(), given.getColumnNumber(), kind, asOnPosix(given.getMessage(Locale.ROOT)));
+    }
+
+    /** Replaces what differs on Windows: the separator in paths, and the exception for reading a directory. */
+    private static String asOnPosix(String message) {
+        return !OS.WINDOWS.isCurrentOs()
+                ? message
+                : WINDOWS_PATH
+                        .matcher(message)
+                        .replaceAll(
+                                path -> Matcher.quoteReplacement(path.group().replace('\\', '/')))
+                        .replace("read: AccessDeniedException", "read: IOException");
     }
 
     private static String line(String file, long line, long column, String kind, String text) {

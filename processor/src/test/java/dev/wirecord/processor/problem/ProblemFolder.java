@@ -51,7 +51,9 @@ record ProblemFolder(Path path) {
     /** Returns all files, at any depth. */
     List<Path> files() {
         try (Stream<Path> files = Files.walk(path)) {
-            return files.filter(Files::isRegularFile).sorted().toList();
+            return files.filter(Files::isRegularFile)
+                    .sorted(Comparator.comparing(Folders::withSlashes))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -131,7 +133,7 @@ record ProblemFolder(Path path) {
         Path file = path.resolve("options");
         if (Files.exists(file)) {
             // As a user's options would: relative to where the compiler runs, and with slashes on every system.
-            String here = path.toString().replace('\\', '/');
+            String here = Folders.withSlashes(path);
             Folders.text(file)
                     .lines()
                     .map(option -> option.replace("${folder}", here)
