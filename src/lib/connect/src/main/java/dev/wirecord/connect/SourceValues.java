@@ -10,11 +10,13 @@ import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.NearestNames;
 import dev.wirecord.json.internal.StructOutline;
 import dev.wirecord.json.internal.StructOutline.Field;
+import dev.wirecord.logical.Events;
 import dev.wirecord.logical.LogicalType.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.connect.data.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,8 @@ final class SourceValues {
     private final @Nullable Field sealedEvent;
     private final SourceScalars scalars;
     private final @Nullable String discriminator;
+    // Null unless the event is stored by name.
+    private final @Nullable ColumnNames columns;
 
     SourceValues(MessageForms forms, ConverterConfig config, boolean isCopy) {
         this.messageName = forms.schema().name();
@@ -35,6 +39,7 @@ final class SourceValues {
         this.sealedEvent = JacksonCases.sealedEvent(forms);
         this.scalars = new SourceScalars(config, isCopy);
         this.discriminator = config.discriminator();
+        this.columns = Events.isByName(forms.schema()) ? new ColumnNames() : null;
     }
 
     JsonNode toJson(@Nullable Schema schema, Object value) {
@@ -49,7 +54,7 @@ final class SourceValues {
                     return NODES.objectNode().set(sealedEvent.name(), jacksonCase);
                 }
             }
-            return object(body, Kind.PLAIN, members);
+            return object(body, Kind.PLAIN, renamed(body, members));
         } catch (RuntimeException e) {
             throw FieldException.in(messageName, e);
         }
@@ -77,7 +82,11 @@ final class SourceValues {
         StructOutline struct = field.struct();
         if (SourceMember.isObject(value)) {
             if (struct != null) {
-                return object(struct, field.kind(), SourceMember.allOf(schema, value));
+                List<SourceMember> members = SourceMember.allOf(schema, value);
+                boolean isClass = field.kind() == Kind.PLAIN || field.kind() == Kind.UNION_CASE;
+                boolean isWrapper = members.size() == 1
+                        && field.facts().wrappers().contains(members.get(0).name());
+                return object(struct, field.kind(), isClass && !isWrapper ? renamed(struct, members) : members);
             }
             // Jackson writes some scalars as objects: wrappers, open enums and JSON values.
             JsonNode literal = SourceMember.literal(schema, value);
@@ -129,6 +138,10 @@ final class SourceValues {
         return object;
     }
 
+    private List<SourceMember> renamed(StructOutline struct, List<SourceMember> members) {
+        return columns == null ? members : columns.rename(List.of(struct), members);
+    }
+
     private JsonNode object(StructOutline struct, Kind kind, List<SourceMember> members) {
         JsonNode jacksonCase = kind == Kind.UNION && !isSinkForm(struct, members) ? jacksonCase(struct, members) : null;
         if (jacksonCase != null) {
@@ -151,7 +164,7 @@ final class SourceValues {
                 && members.stream().anyMatch(member -> !member.name().equals(discriminator));
     }
 
-    private static boolean isReserved(String name) {
+    static boolean isReserved(String name) {
         return name.equals(JsonNames.UNKNOWN_TAGS) || name.equals(JsonNames.VERSION);
     }
 
@@ -166,7 +179,7 @@ final class SourceValues {
         }
         StructOutline struct = match == null ? null : match.unionCase().struct();
         if (match == null || struct == null) {
-            return null;
+            return renamedCase(union, members);
         }
         List<SourceMember> components = new ArrayList<>();
         for (SourceMember member : members) {
@@ -179,7 +192,22 @@ final class SourceValues {
                 components.addAll(SourceMember.allOf(member.schema(), value));
             }
         }
-        return NODES.objectNode().set(match.unionCase().name(), object(struct, Kind.PLAIN, components));
+        List<SourceMember> renamed = renamed(struct, components);
+        // With normalized names, the column that seemed to name the case may be one of its fields.
+        JsonNode other = renamed.equals(components) ? null : renamedCase(union, members);
+        return other != null
+                ? other
+                : NODES.objectNode().set(match.unionCase().name(), object(struct, Kind.PLAIN, renamed));
+    }
+
+    /** Finds the case again with the normalized names of the columns. Returns null if those are no different. */
+    private @Nullable JsonNode renamedCase(StructOutline union, List<SourceMember> members) {
+        List<StructOutline> cases = union.fields().stream()
+                .map(Field::struct)
+                .filter(Objects::nonNull)
+                .toList();
+        List<SourceMember> renamed = columns == null ? members : columns.rename(cases, members);
+        return renamed.equals(members) ? null : jacksonCase(union, renamed);
     }
 
     private static JacksonCases.@Nullable Match findCase(StructOutline union, List<SourceMember> members) {

@@ -58,6 +58,8 @@ public final class WirecordConverter implements Converter, Versioned {
      * that a sink can get for it, and its JSON forms. Those include what Jackson writes, as delivered by a source that
      * infers its schema from JSON: a {@code Struct} for a map, or a sealed case without its wrapper.
      * <ul>
+     *   <li>In an event by name, a name that matches nothing else may differ from a field's in letter case and
+     *       punctuation, as {@code order_id} does from {@code orderId}.
      *   <li>Optional, tagged and versioned fields may be missing or null. Any other missing field is an error, and so
      *       is an unknown one.
      *   <li>A name that differs from exactly one enum constant only in letter case or spaces means that constant. Names

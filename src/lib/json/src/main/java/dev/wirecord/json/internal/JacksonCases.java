@@ -36,6 +36,11 @@ public final class JacksonCases {
                 : null;
     }
 
+    /** Returns whether a member's value is what Jackson writes for empty {@code TaggedFields}, which the encoder ignores. */
+    public static boolean isEmptyTaggedFields(@Nullable JsonNode value) {
+        return JacksonForms.NO_TAGGED_FIELDS.equals(value);
+    }
+
     /** Returns the object with the case as its only member, or null unless the JSON identifies exactly one case. */
     static @Nullable JsonNode toUnion(StructOutline union, JsonNode json) {
         Match match = json instanceof ObjectNode object ? find(union, object) : null;

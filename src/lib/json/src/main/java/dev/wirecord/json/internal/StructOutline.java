@@ -127,6 +127,19 @@ public final class StructOutline {
         return null;
     }
 
+    /** Returns whether {@link #typeIdMember} returns this name for some JSON. */
+    public boolean mayBeTypeId(String member) {
+        for (Field field : fields) {
+            SourceFacts facts = field.facts();
+            if (facts.typeProperty().isEmpty()
+                    ? facts.typeIds().contains(member)
+                    : facts.typeProperty().equals(member)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the fields in the order of the schema. */
     public List<Field> fields() {
         return fields;
