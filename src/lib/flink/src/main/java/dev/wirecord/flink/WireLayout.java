@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WireLayout {
 
+    private static final String TYPE = " type";
     private static final String CODE = " code ";
     private static final String UNKNOWN = CODE + "(unknown)";
     private static final String PLACEHOLDER = " fallback constant";
@@ -72,6 +73,15 @@ final class WireLayout {
         return Optional.empty();
     }
 
+    /** Returns the paths of the tagged fields that only the stored layout has, without those inside them. */
+    List<String> tagsRemovedSince(SortedMap<String, String> stored) {
+        return stored.keySet().stream()
+                .filter(key -> key.endsWith(TYPE) && !entries.containsKey(key) && !key.contains(CODE))
+                .map(key -> key.substring(0, key.length() - TYPE.length()))
+                .filter(path -> entries.containsKey(path.substring(0, path.lastIndexOf(" tag "))))
+                .toList();
+    }
+
     /** Returns the codes of each field that this layout has, and that data of the stored one may have as unknown values. */
     IdentityHashMap<FieldSchema, Set<Integer>> learnedSince(SortedMap<String, String> stored) {
         IdentityHashMap<FieldSchema, Set<Integer>> learned = new IdentityHashMap<>();
@@ -109,7 +119,7 @@ final class WireLayout {
                     field.isPositional(version) ? path + " field " + position++ : path + " tag " + field.tag();
             Object member = fields.has(field.name()) ? fields.get(field.name()) : null;
             StructSchema nested = field.struct();
-            if ((member != null && field.isTagged(version) && !stored.containsKey(fieldPath + " type"))
+            if ((member != null && field.isTagged(version) && !stored.containsKey(fieldPath + TYPE))
                     || (nested != null && hasNewTag(fieldPath, nested, version, member, stored))) {
                 return true;
             }
@@ -129,7 +139,7 @@ final class WireLayout {
         for (FieldSchema field : struct.fields()) {
             if (field.isTagged(version)) {
                 String tagPath = path + " tag " + field.tag();
-                entries.put(tagPath + " type", typeOf(field, version));
+                entries.put(tagPath + TYPE, typeOf(field, version));
                 addContent(tagPath, field, version);
             } else if (field.isPositional(version)) {
                 positional.add(typeOf(field, version));

@@ -5,10 +5,13 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.api.common.typeutils.TypeSerializerSchemaCompatibility;
 import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
@@ -30,6 +33,9 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
 
     // The name of this class and every format are stored data. Format 2 added the samples.
     private static final int FORMAT = 2;
+
+    // Every state and subtask restores its own snapshot. The set is bounded by the job's classes.
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     private String className = "";
     private String messageName = "";
@@ -163,6 +169,7 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
         if (isKey && (KeyHash.differ(old.hashInputs, hashInputs) || old.samples.differIn(codec))) {
             return incompatible(old.describe(KeyHash.CHANGED));
         }
+        old.warnOfRemovedTags(codec);
         // Otherwise equal values would get other bytes, or the next snapshot would not list all versions in the state.
         boolean keepsBytes = versions.lowest() == old.versions.lowest() && versions.contains(old.versions);
         // The heap backend finds a key by equals, and the others by its bytes.
@@ -171,6 +178,18 @@ public final class WirecordSerializerSnapshot<T> implements TypeSerializerSnapsh
             return TypeSerializerSchemaCompatibility.compatibleAfterMigration();
         }
         return isKey ? resolveLearnedCodes(old, codec) : TypeSerializerSchemaCompatibility.compatibleAsIs();
+    }
+
+    /** Only warns, because Flink does not tell the serializer of a map's keys from that of its values. */
+    private void warnOfRemovedTags(MessageCodec<?> current) {
+        List<String> removed = new WireLayout(current.schema(), versions).tagsRemovedSince(layout);
+        String warning = "The state of " + className + " may have " + String.join(", ", removed)
+                + ", which the record no longer has. If the record is a key of keyBy or of a MapState, entries whose"
+                + " key has such a field are no longer found. Restore the field for a key; for a value, ignore this"
+                + " warning.";
+        if (!removed.isEmpty() && WARNED.add(warning)) {
+            LOG.warn("{}", warning);
+        }
     }
 
     /** Leaves the decision to the stored keys, because a new code matters only if one of them has it. */

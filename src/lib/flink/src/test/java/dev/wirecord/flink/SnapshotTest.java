@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +22,11 @@ import org.apache.flink.api.java.typeutils.GenericTypeInfo;
 import org.apache.flink.core.memory.DataInputDeserializer;
 import org.apache.flink.core.memory.DataOutputSerializer;
 import org.apache.flink.runtime.state.StateSerializerProvider;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.core.Appender;
+import org.apache.logging.log4j.core.Logger;
+import org.apache.logging.log4j.core.appender.WriterAppender;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +76,7 @@ class SnapshotTest {
                 ARRAY,
                 BY_NAME + "Named(String id, int count, String note) {}",
                 BY_NAME + "Filled(List<Line> lines) { public record Line(String sku) {} }",
+                BY_NAME + "Shrunk(String id, Long count) {}",
                 V0 + "Before(String id) {}",
                 V0 + "Deleted(String id) {}");
         next = Generation.compile(
@@ -90,7 +97,8 @@ class SnapshotTest {
                 V1 + "Advised(String name, int shop, " + NEW_FIELD + ") {"
                         + " @Override public int hashCode() { return 31 * name.hashCode() + shop; } }",
                 V0
-                        + "Changed(String id, int shop) { @Override public int hashCode() { return id.hashCode() + shop; } }",
+                        + "Changed(String id, int shop) { @Override public int hashCode() { return id.hashCode() +"
+                        + " shop; } }",
                 V1 + "Strict(String id, " + NEW_FIELD + ") " + STRICT,
                 V0 + "Fallback(E status) { public enum E { @KafkaCode(0) A, @KafkaCode(1) B, @KafkaUnknown X } }",
                 V0 + "Reused(OpenEnum<E> status) { public enum E { @KafkaCode(0) A, @KafkaCode(-128) B } }",
@@ -98,6 +106,7 @@ class SnapshotTest {
                 ARRAY,
                 BY_NAME + "Named(Integer count, List<String> added, String id) {}",
                 BY_NAME + "Filled(List<Line> lines) { public record Line(String sku, int count) {} }",
+                BY_NAME + "Shrunk(String id) {}",
                 V0.replace("type =", "name = \"Before\", type =") + "After(String id) {}");
     }
 
@@ -156,6 +165,38 @@ class SnapshotTest {
         assertEquals(
                 next.create("Named", 2, null, "a"),
                 read(load(bytesOf(of(first, "Named")), next).restoreSerializer(), stored));
+    }
+
+    @Test
+    void aRemovedTagIsRestoredWithOneWarning() throws Exception {
+        StringWriter log = new StringWriter();
+        Appender appender =
+                WriterAppender.newBuilder().setName("test").setTarget(log).build();
+        appender.start();
+        Logger logger = (Logger) LogManager.getLogger(WirecordSerializerSnapshot.class);
+        Level level = logger.getLevel();
+        logger.addAppender(appender);
+        logger.setLevel(Level.WARN);
+        try {
+            for (int subtask = 0; subtask < 2; subtask++) {
+                assertTrue(asState(mapWithKey(first), next, mapWithKey(next)).isCompatibleAsIs());
+                assertTrue(
+                        asState(of(first, "Tagged"), next, of(next, "Tagged")).isCompatibleAsIs());
+            }
+        } finally {
+            logger.removeAppender(appender);
+            logger.setLevel(level);
+        }
+
+        // The tag of the name count is from format.md.
+        List<String> lines = log.toString().lines().toList();
+        assertEquals(1, lines.size(), log::toString);
+        assertTrue(lines.get(0).contains("com.example.Shrunk may have version 1 tag 476258, which"), log::toString);
+        assertTrue(lines.get(0).contains("key of keyBy or of a MapState"), log::toString);
+    }
+
+    private static TypeSerializer<?> mapWithKey(Generation generation) throws ClassNotFoundException {
+        return serializer(Types.MAP(WirecordTypeInfo.of(generation.type("Shrunk")), Types.INT));
     }
 
     @Test
@@ -275,8 +316,8 @@ class SnapshotTest {
 
         assertTrue(asState(of(first, "Deleted"), next, of(next, "Twin")).isIncompatible());
         assertEquals(
-                "Cannot restore the state of com.example.Deleted: the job has neither a codec for that class nor exactly one"
-                        + " message named Deleted",
+                "Cannot restore the state of com.example.Deleted: the job has neither a codec for that class nor"
+                        + " exactly one message named Deleted",
                 assertThrows(IllegalStateException.class, snapshot::restoreSerializer)
                         .getMessage());
     }
