@@ -1,7 +1,6 @@
 package dev.wirecord.serde;
 
 import dev.wirecord.codec.MessageCodec;
-import dev.wirecord.logical.Events;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.SourceFacts;
@@ -11,41 +10,25 @@ import dev.wirecord.type.TaggedFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/** Warns about fields that a class has at run time and its codec lacks, as after an upgrade of a shared superclass. */
-final class UnstoredFields {
+/** Finds the classes that an event stores as structs, by reflection along its schema. */
+final class StoredClasses {
 
-    // For each class, because an application creates many serializers, and may load a class in several loaders.
-    private static final ClassValue<Set<String>> CHECKED = new ClassValue<>() {
-        @Override
-        protected Set<String> computeValue(Class<?> type) {
-            return ConcurrentHashMap.newKeySet();
-        }
-    };
-
-    private final Warnings warnings = new Warnings();
+    private final Map<Class<?>, Set<String>> found = new LinkedHashMap<>();
     private final Set<Class<?>> visited = new HashSet<>();
-    private final MessageCodec<?> codec;
 
-    private UnstoredFields(MessageCodec<?> codec) {
-        this.codec = codec;
-    }
+    private StoredClasses() {}
 
-    /** Checks the classes of a codec once. It never throws. */
-    static void warn(MessageCodec<?> codec) {
-        try {
-            if (CHECKED.get(codec.recordType()).add(codec.getClass().getName()) && Events.isEvent(codec.schema())) {
-                new UnstoredFields(codec)
-                        .check(codec.recordType(), codec.schema().body());
-            }
-        } catch (RuntimeException | LinkageError ignored) {
-            // Reflection fails in a native image, or if the class of a transient field is missing.
-        }
+    /** Returns each class with the names of the fields that it has at run time and the codec lacks. */
+    static Map<Class<?>, Set<String>> of(MessageCodec<?> codec) {
+        StoredClasses classes = new StoredClasses();
+        classes.check(codec.recordType(), codec.schema().body());
+        return classes.found;
     }
 
     private void check(Class<?> type, StructSchema struct) {
@@ -67,13 +50,7 @@ final class UnstoredFields {
                 checkValue(new DeclaredType(field.getGenericType(), type), stored);
             }
         }
-        if (!unstored.isEmpty()) {
-            warnings.once(
-                    type.getName(),
-                    () -> type.getName() + " has the fields " + unstored.keySet() + ", which the codec of "
-                            + codec.recordType().getName() + " lacks, so their values are lost. Recompile the event"
-                            + " against the classes that it runs with");
-        }
+        found.put(type, unstored.keySet());
     }
 
     private void checkValue(DeclaredType type, FieldSchema field) {

@@ -19,6 +19,9 @@ final class ValueEncoder<T> {
     // Null for a fixed version, which then costs no interface call.
     private final @Nullable ToIntFunction<T> versionChoice;
 
+    // Checked at the first value, because most serdes of a copy only read. A race merely repeats a lookup.
+    private boolean isUncheckedCopy;
+
     // The class holds the encoder, and not the reverse, so a loader that a restart has replaced can be collected.
     private final ClassValue<Optional<ValueEncoder<T>>> reloaded = new ClassValue<>() {
         @Override
@@ -33,6 +36,7 @@ final class ValueEncoder<T> {
         this.codec = codec;
         this.typeName = TypeHeader.nameOf(codec);
         this.isByName = Events.isByName(codec.schema());
+        this.isUncheckedCopy = Events.isCopy(codec.schema());
         this.versions = versions;
         this.fixedVersion = fixedVersion;
         this.versionChoice = versionChoice;
@@ -115,6 +119,10 @@ final class ValueEncoder<T> {
     }
 
     byte[] encode(T value) {
+        if (isUncheckedCopy) {
+            isUncheckedCopy = false;
+            UnstoredFields.warnIfCopyDropsFields(codec);
+        }
         return codec.encodeWithVersion(value, versionChoice == null ? fixedVersion : versionChoice.applyAsInt(value));
     }
 }

@@ -20,8 +20,12 @@ final class Warnings {
         if (seen.size() < MAX_SUBJECTS && seen.add(subject)) {
             String text = warning.get();
             if (text != null) {
-                LOG.log(System.Logger.Level.WARNING, text.replaceAll("\\p{Cntrl}", "?"));
+                log(text);
             }
         }
+    }
+
+    static void log(String warning) {
+        LOG.log(System.Logger.Level.WARNING, warning.replaceAll("\\p{Cntrl}", "?"));
     }
 }

@@ -15,6 +15,7 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TypeHeaderTest {
@@ -45,6 +47,11 @@ class TypeHeaderTest {
 
     @KafkaEvent(byName = true)
     record Payment(String saleId) {}
+
+    @KafkaEvent(byName = true)
+    record Delivery(String id, Place place) {
+        record Place(String street, String city) {}
+    }
 
     interface Elsewhere {
         @KafkaEvent(byName = true)
@@ -180,6 +187,41 @@ class TypeHeaderTest {
 
         assertEquals("17", Generation.get(charge, "saleId"));
         assertEquals(typed("Payment"), headers);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        (Place place) { public record Place(String city, TaggedFields unknown) {} }                       | shop.Copy
+        (Place place, TaggedFields unknown) { public record Place(String city) {} }                       | shop.Copy$Place
+        (Place place, TaggedFields unknown) { public record Place(String city, TaggedFields unknown) {} } |
+        """)
+    void aCopyThatDropsFieldsIsLoggedOnceWhenItIsSerialized(String body, String lossy, @TempDir Path directory)
+            throws Exception {
+        Files.writeString(
+                directory.resolve("Delivery.json"),
+                SchemaPrinter.print(TypeHeaderTest_DeliveryCodec.INSTANCE.schema()));
+        Class<?> copy = Generation.compile(
+                directory.resolve("copy"),
+                "Copy",
+                "@KafkaEvent(byName = true, copyOf = \"Delivery.json\") public record Copy" + body,
+                "-Awirecord.schemas=" + directory);
+        configs.remove("wirecord.value.topics");
+        configs.put("wirecord.value.class", copy);
+
+        try (CapturedLog log = new CapturedLog(WirecordSerde.class)) {
+            byte[] stored = WirecordSerializer.of(Delivery.class)
+                    .serialize("deliveries", new Delivery("17", new Delivery.Place("Main Street", "Oslo")));
+            WirecordSerializer<Object> unused = serializer();
+            Object value = deserializer().deserialize("deliveries", stored);
+            assertEquals(List.of(), log.lines());
+
+            byte[] deadLetter = unused.serialize("deliveries-dlt", typed(), value);
+            serializer().serialize("deliveries-dlt", typed(), value);
+
+            assertEquals(lossy == null, Arrays.equals(stored, deadLetter));
+            assertEquals(lossy == null ? 0 : 1, log.lines().size(), log.lines()::toString);
+            log.lines().forEach(line -> assertTrue(line.contains("TaggedFields component to " + lossy + ". "), line));
+        }
     }
 
     @Test
