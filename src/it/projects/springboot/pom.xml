@@ -14,7 +14,7 @@
   <groupId>org.example</groupId>
   <artifactId>springboot</artifactId>
   <version>1.0</version>
-  <description>Two Spring Boot applications: org.example has a listener whose tests share one context and one mock broker, and its fault sweep; com.example moves from JSON to Wirecord, and dev.example runs its settings with shared and unmigrated topics. In net.example, a consumer has a smaller copy of a Lombok event, which the compiler checks against the schema in the jar of the project in orders/.</description>
+  <description>Two Spring Boot applications: org.example has a listener whose tests share one context and one mock broker, and its fault sweep; com.example moves from JSON to Wirecord, and dev.example runs its settings with shared and unmigrated topics. In net.example, a consumer has a smaller copy of a Lombok event, which the compiler checks against the schemas jar of the project in orders/.</description>
 
   <dependencies>
     <dependency>
@@ -51,7 +51,14 @@
       <groupId>net.example</groupId>
       <artifactId>orders</artifactId>
       <version>1.0</version>
+      <classifier>schemas</classifier>
       <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

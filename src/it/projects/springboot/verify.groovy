@@ -25,13 +25,17 @@ assert event.replaceAll(/\s/, '').endsWith(blocks('java')[0].replaceAll(/\s/, ''
 assert blocks('properties') == ['read', 'fallback', 'dryrun', 'write', 'some']
         .collect { new File(basedir, "src/main/resources/billing-${it}.properties").text }
 
-// The producer's jar contains the schema that the consumer's copy names.
-new java.util.zip.ZipFile(new File(basedir, 'orders/target/orders-1.0.jar')).withCloseable {
-    assert it.getEntry('orders/OrderPlaced.json') != null
+// The producer's executable jar hides the schema, and its second jar has nothing else.
+def entries = { jar ->
+    new java.util.zip.ZipFile(new File(basedir, "orders/target/${jar}")).withCloseable { zip ->
+        Collections.list(zip.entries())*.name.findAll { !it.endsWith('/') && !it.startsWith('META-INF/') }
+    }
 }
+assert entries('orders-1.0.jar').contains('BOOT-INF/classes/orders/OrderPlaced.json')
+assert entries('orders-1.0-schemas.jar') == ['orders/OrderPlaced.json']
 
 // Chapter 4 shows the Lombok event and the consumer's smaller copy.
-assert new File(basedir, 'target/surefire-reports/TEST-net.example.SmallerCopyTest.xml').text.contains('tests="2"')
+assert new File(basedir, 'target/surefire-reports/TEST-net.example.SmallerCopyTest.xml').text.contains('tests="4"')
 def events = new File(basedir, '../../../../site/guide/04-store-events.md').text
 def listing = { heading -> events.split("## ${heading}\n")[1].split('```java\n')[1].split('```')[0] }
 def original = new File(basedir, 'orders/src/main/java/net/example/orders/OrderPlaced.java').text

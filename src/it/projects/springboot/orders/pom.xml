@@ -14,9 +14,13 @@
   <groupId>net.example</groupId>
   <artifactId>orders</artifactId>
   <version>1.0</version>
-  <description>The producer of a Lombok event. Its jar contains the event's schema, orders/OrderPlaced.json.</description>
+  <description>The Spring Boot producer of a Lombok event. It publishes the event's schema in a second jar.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter</artifactId>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
@@ -62,6 +66,27 @@
             <arg>-Awirecord.export=${project.build.outputDirectory}/orders</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>schemas</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>schemas</classifier>
+              <includes>
+                <include>orders/*.json</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -2,13 +2,20 @@ package net.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.wirecord.codec.CodecEntry;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.json.WirecordJson;
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.serde.WirecordDeserializer;
 import dev.wirecord.serde.WirecordSerializer;
+import dev.wirecord.type.TaggedFields;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import net.example.orders.Address;
-import net.example.orders.OrderPlaced;
 import net.example.shipping.Order;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -21,31 +28,56 @@ import org.springframework.kafka.core.KafkaTemplate;
 /** Passes orders between two services that each have their own class. */
 class SmallerCopyTest {
 
+    private static final String ORDER = """
+        {"orderId": "17", "total": 1999, "notes": ["gift"], "sendMail": false,
+         "address": {"street": "Main Street", "city": "Oslo"}}
+        """;
+
     private final MockBroker kafka = MockBroker.start();
+    private final URLClassLoader producer;
+    private final MessageCodec<?> original;
+
+    SmallerCopyTest() throws IOException {
+        producer = new URLClassLoader(
+                new URL[] {Path.of("orders/target/classes").toUri().toURL()});
+        original = CodecRegistry.load(producer).codec("OrderPlaced");
+    }
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException {
         kafka.close();
+        producer.close();
+    }
+
+    @Test
+    void theConsumerHasNothingOfTheProducerButItsSchema() throws IOException {
+        assertThat(CodecRegistry.load().entries()).extracting(CodecEntry::name).doesNotContain("OrderPlaced");
+        assertThat(getClass().getClassLoader().resources("application.properties"))
+                .hasSize(1);
     }
 
     @Test
     void aConsumerReadsTheFieldsThatItsCopyHas() {
-        OrderPlaced order = new OrderPlaced();
-        order.setId("17");
-        order.setTotal(1999);
-        order.getNotes().add("gift");
-        order.setAddress(new Address("Main Street", "Oslo"));
+        Order order = transfer(WirecordJson.of(original).fromJson(ORDER, 1), Order.class);
 
-        assertThat(transfer(order, Order.class)).isEqualTo(new Order(new Order.Place("Oslo"), 1999L, "17"));
+        assertThat(order.orderId()).isEqualTo("17");
+        assertThat(order.total()).isEqualTo(1999L);
+        assertThat(order.address().city()).isEqualTo("Oslo");
+    }
+
+    @Test
+    void aCopyThatIsSerializedAgainKeepsAllFields() {
+        Object placed = WirecordJson.of(original).fromJson(ORDER, 1);
+
+        assertThat(transfer(transfer(placed, Order.class), original.recordType()))
+                .isEqualTo(placed);
     }
 
     @Test
     void aPrimitiveThatTheWriterLacksKeepsItsInitializer() {
-        OrderPlaced order = transfer(new Order(null, 5L, "18"), OrderPlaced.class);
+        Object order = transfer(new Order(null, 5L, "18", TaggedFields.EMPTY), original.recordType());
 
-        assertThat(order.getId()).isEqualTo("18");
-        assertThat(order.getTotal()).isEqualTo(5);
-        assertThat(order.isSendMail()).isTrue();
+        assertThat(order).extracting("id", "total", "sendMail").containsExactly("18", 5L, true);
     }
 
     private <T> T transfer(Object value, Class<T> reader) {
@@ -57,7 +89,7 @@ class SmallerCopyTest {
                 "value.serializer",
                 WirecordSerializer.class,
                 "wirecord.value.class",
-                value.getClass().getName()));
+                value.getClass()));
         try {
             var template = new KafkaTemplate<>(producers);
             template.setConsumerFactory(new DefaultKafkaConsumerFactory<>(Map.of(
@@ -68,10 +100,13 @@ class SmallerCopyTest {
                     "value.deserializer",
                     WirecordDeserializer.class,
                     "wirecord.value.class",
-                    reader.getName())));
-            template.send("orders", 0, "key", value).join();
-            return reader.cast(
-                    template.receive("orders", 0, 0, Duration.ofSeconds(30)).value());
+                    reader)));
+            long offset = template.send("orders", 0, "key", value)
+                    .join()
+                    .getRecordMetadata()
+                    .offset();
+            return reader.cast(template.receive("orders", 0, offset, Duration.ofSeconds(30))
+                    .value());
         } finally {
             producers.destroy();
         }

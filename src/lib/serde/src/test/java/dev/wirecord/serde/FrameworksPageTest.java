@@ -17,6 +17,7 @@ class FrameworksPageTest {
     @ParameterizedTest
     @CsvSource({
         "The build, cloudstream",
+        "Schemas for copies, springboot",
         "Quarkus, quarkus",
         "Micronaut, micronaut",
         "Spring Cloud Stream, cloudstream",

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gradle.api.internal.TaskInternal;
+import org.gradle.api.publish.maven.MavenArtifact;
 import org.jetbrains.kotlin.cli.common.ExitCode;
 import org.jetbrains.kotlin.cli.jvm.K2JVMCompiler;
 import org.junit.jupiter.api.Test;
@@ -155,5 +156,37 @@ class GradlePageTest {
                 Files.exists(folder.resolve("build/classes/java/main/org/example/parking/OpenGateRequestCodec.class")));
         Path schema = folder.resolve("src/main/schemas/OpenGateRequest.json");
         assertTrue(project.task("compileJava").getInputs().getFiles().contains(schema.toFile()));
+    }
+
+    @Test
+    void schemasJarIsPublishedWithOnlyTheSchemas() throws IOException {
+        copy(PROJECTS.resolve("gradle/parcels"), folder);
+        GradleProject project =
+                project(buildFiles().get(0).replace("id(\"java\")", "id(\"java\"); id(\"maven-publish\")") + "\n"
+                        + PAGE.blocks("groovy").get(0));
+
+        project.compile("compileJava");
+
+        assertEquals(
+                List.of("orders/Parcel.json"),
+                project.jarEntries("schemasJar").stream()
+                        .filter(path -> !path.startsWith("META-INF/"))
+                        .toList());
+        assertEquals(
+                List.of("schemas"),
+                project.artifacts("schemas").stream()
+                        .map(MavenArtifact::getClassifier)
+                        .toList());
+    }
+
+    @Test
+    void aDependencyWithAnExtensionLeavesOutItsOwnDependencies() throws IOException {
+        String dependency = Page.matches("`(compileOnly\\(\"net.*?)`", PAGE.text())
+                .get(0)
+                .replace("net.example:orders:1.0:schemas", "dev.wirecord:wirecord-processor:0.1.0-SNAPSHOT");
+        GradleProject project =
+                project("plugins { id(\"java\") }\nrepositories { mavenLocal() }\ndependencies { " + dependency + " }");
+
+        assertEquals(1, project.task("compileJava").getClasspath().getFiles().size());
     }
 }

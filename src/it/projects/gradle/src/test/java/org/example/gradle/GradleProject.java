@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -20,6 +21,10 @@ import org.gradle.api.internal.tasks.properties.DefaultTaskProperties;
 import org.gradle.api.internal.tasks.properties.InputFilePropertySpec;
 import org.gradle.api.internal.tasks.properties.PropertyWalker;
 import org.gradle.api.internal.tasks.properties.TaskProperties;
+import org.gradle.api.publish.PublishingExtension;
+import org.gradle.api.publish.maven.MavenArtifact;
+import org.gradle.api.publish.maven.MavenPublication;
+import org.gradle.api.tasks.bundling.Jar;
 import org.gradle.api.tasks.compile.JavaCompile;
 import org.gradle.execution.ProjectExecutionServices;
 import org.gradle.internal.fingerprint.FileCollectionFingerprinterRegistry;
@@ -48,6 +53,23 @@ final class GradleProject {
 
     JavaCompile task(String name) {
         return (JavaCompile) project.getTasks().getByName(name);
+    }
+
+    /** Returns the artifacts of a Maven publication. */
+    Set<MavenArtifact> artifacts(String publication) {
+        PublishingExtension publishing = project.getExtensions().getByType(PublishingExtension.class);
+        return ((MavenPublication) publishing.getPublications().getByName(publication)).getArtifacts();
+    }
+
+    /** Returns the paths that a task would write into its jar. */
+    List<String> jarEntries(String task) {
+        List<String> entries = new ArrayList<>();
+        ((Jar) project.getTasks().getByName(task))
+                .getRootSpec()
+                .walk(spec -> spec.getSource()
+                        .forEach(file -> entries.add(
+                                spec.getDestPath().append(true, file.getName()).getPathString())));
+        return entries;
     }
 
     /** Returns Gradle's hash of each file input of a task. Gradle skips the task if none of them has changed. */
