@@ -105,25 +105,26 @@ public final class ParcelCodec extends MessageCodec<Parcel> {
         requireNonNull(message, "Parcel");
 
         long section = out.beginTagSection(at++);
-        boolean anyUnknown = !emptyIfNull(message.unknown()).isEmpty();
+        TaggedFields unknown = emptyIfNull(message.unknown());
+        boolean anyUnknown = !unknown.isEmpty();
         if (anyUnknown) {
-            at = emptyIfNull(message.unknown()).put(out, at, /* known= */ 0, /* first= */ 0, /* last= */ 561300);
+            at = unknown.put(out, at, /* known= */ 0, /* first= */ 0, /* last= */ 561300);
         }
         at = TaggedWrites.putInt64(out, at, /* tag= */ 561301, message.orderId());
         if (anyUnknown) {
-            at = emptyIfNull(message.unknown()).put(out, at, /* known= */ 561301, /* first= */ 561302, /* last= */ 635163);
+            at = unknown.put(out, at, /* known= */ 561301, /* first= */ 561302, /* last= */ 635163);
         }
         at = TaggedWrites.putString(out, at, /* tag= */ 635164, message.carrier());
         if (anyUnknown) {
-            at = emptyIfNull(message.unknown()).put(out, at, /* known= */ 635164, /* first= */ 635165, /* last= */ 659363);
+            at = unknown.put(out, at, /* known= */ 635164, /* first= */ 635165, /* last= */ 659363);
         }
         if (message.stops() != null) {
             int start = at = out.beginTaggedField(at, /* tag= */ 659364);
             at = ArrayWriter.putCompactStringList(out, at, message.stops());
             at = out.endTaggedField(start, at);
         }
-        at = emptyIfNull(message.unknown()).put(out, at, /* known= */ 659364, /* first= */ 659365, /* last= */ -1);
-        return out.endTagSection(section, at, /* unknownFields= */ emptyIfNull(message.unknown()).size());
+        at = unknown.put(out, at, /* known= */ 659364, /* first= */ 659365, /* last= */ -1);
+        return out.endTagSection(section, at, /* unknownFields= */ unknown.size());
     }
 
     @Override

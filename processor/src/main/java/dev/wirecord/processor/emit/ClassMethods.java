@@ -8,15 +8,16 @@ import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.ClassAccess.Mode;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /** Emits the methods that give a class the shape of a record: a factory with all components, and an accessor for each. */
@@ -27,12 +28,19 @@ final class ClassMethods {
     private final StructModel struct;
     private final ClassAccess access;
     private final LocalNames locals;
+    private final Map<String, String> variables;
     private final String instance;
 
     ClassMethods(StructModel struct, ClassAccess access) {
+        this(struct, access, new LocalNames(struct), Map.of());
+    }
+
+    /** Creates an emitter for a method that already has the components, in {@code variables} or else in {@code locals}. */
+    ClassMethods(StructModel struct, ClassAccess access, LocalNames locals, Map<String, String> variables) {
+        this.variables = variables;
         this.struct = struct;
         this.access = access;
-        this.locals = new LocalNames(struct);
+        this.locals = locals;
         this.instance = variable("instance");
     }
 
@@ -62,56 +70,82 @@ final class ClassMethods {
                 .toList();
     }
 
+    /** Returns the factory, and the method that it falls back to. A wide class has no factory: its callers {@link #create} it. */
+    List<MethodSpec> factories(BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
+        List<MethodSpec> methods = new ArrayList<>();
+        if (!struct.isWide()) {
+            methods.add(withComponents(factoryName(struct), body -> create(body, isSet)));
+        }
+        FieldWrites writes = new FieldWrites(this, access, isSet);
+        if (writes.callsSetters()) {
+            methods.add(withComponents(fallbackName(), body -> {
+                instantiate(body);
+                body.add(writes.restoring(variable("restorer")));
+                body.statement("return $N", instance);
+            }));
+        }
+        return methods;
+    }
+
     /**
-     * Returns the factory, its parts, and the method that it falls back to. It sets every field, also to null, so that an initializer
+     * Emits the statements that create and return an instance. They set every field, also to null, so that an initializer
      * never changes a decoded value. The exceptions are final fields, and a missing primitive of an event by name.
      *
      * @param isSet emits the condition that a value is not its field's default
      */
-    List<MethodSpec> factories(BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
+    void create(MethodBody body, BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
         FieldWrites writes = new FieldWrites(this, access, isSet);
-        MethodSpec.Builder factory = creating(factoryName(struct)).addCode(orderChecks());
-        if (!writes.callsSetters()) {
-            return withParts(writes, returning(factory.addCode(writes.plain()).addCode(writes.finish())));
+        instantiate(body);
+        checkOrder(body);
+        if (writes.callsSetters()) {
+            String isIntact = variable("isIntact");
+            body.statement("boolean $N", isIntact);
+            body.begin("try");
+            body.statement("$N = $L", isIntact, writes.checked(body));
+            body.next("catch ($T $N)", RuntimeException.class, variable("e"));
+            body.add(CodeBlock.of(
+                    "// $N throws it again, unless it is about a null that needs no setter.\n", fallbackName()));
+            body.statement("$N = false", isIntact);
+            body.end();
+            body.begin("if (!$N)", isIntact);
+            CodeBlock fallback =
+                    CodeBlock.of("$N($L)", fallbackName(), join(struct.components(), this::parameter, ",$W"));
+            body.statement(
+                    "$N = $L",
+                    instance,
+                    ConstructorCall.isolate(struct, struct.components(), variables, body, fallback));
+            body.end();
+        } else {
+            writes.plain(body);
         }
-        MethodSpec fallback =
-                returning(creating("restore" + struct.schema().name()).addCode(writes.restoring(variable("restorer"))));
-        String isIntact = variable("isIntact");
-        factory.addStatement("boolean $N", isIntact)
-                .beginControlFlow("try")
-                .addCode(writes.checked(isIntact))
-                .nextControlFlow("catch ($T $N)", RuntimeException.class, variable("e"))
-                .addComment("$N throws it again, unless it is about a null that needs no setter.", fallback)
-                .addStatement("$N = false", isIntact)
-                .endControlFlow()
-                .beginControlFlow("if (!$N)", isIntact)
-                .addStatement("$N = $N($L)", instance, fallback, join(struct.components(), this::parameter, ",$W"))
-                .endControlFlow();
-        return withParts(writes, returning(factory.addCode(writes.finish())), fallback);
+        writes.finish(body);
+        body.statement("return $N", instance);
     }
 
-    private static List<MethodSpec> withParts(FieldWrites writes, MethodSpec... methods) {
-        return Stream.concat(Stream.of(methods), writes.parts().stream()).toList();
+    private String fallbackName() {
+        return "restore" + struct.schema().name();
     }
 
-    /** Begins a method that takes all components and creates the instance. */
-    private MethodSpec.Builder creating(String name) {
-        MethodSpec.Builder method = MethodSpec.methodBuilder(name)
-                .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
-                .returns(struct.className());
+    /** Returns a method that takes all components and returns an instance. */
+    private MethodSpec withComponents(String name, Consumer<MethodBody> emit) {
+        MethodBody body = new MethodBody(new MethodBody.VersionTakers(), List.of());
+        emit.accept(body);
+        MethodSpec.Builder method = body.toMethod(name, struct.className()).toBuilder();
         struct.components().forEach(component -> method.addParameter(type(component), locals.of(component)));
-        return method.addStatement(
-                "$T $N = $L($L)",
-                struct.className(),
-                instance,
+        return method.build();
+    }
+
+    private void instantiate(MethodBody body) {
+        CodeBlock call = CodeBlock.of(
+                "$L($L)",
                 access.factory() == null
                         ? CodeBlock.of("new $T", struct.className())
                         : CodeBlock.of("$T.$N", struct.className(), access.factory()),
                 join(access.parameters(), this::argument, ",$W"));
-    }
-
-    private MethodSpec returning(MethodSpec.Builder method) {
-        return method.addStatement("return $N", instance).build();
+        body.statement(
+                "$L = $L",
+                body.variable(struct.className(), instance),
+                ConstructorCall.isolate(struct, access.parameters(), variables, body, call));
     }
 
     /** Returns the statements that reject an instance in a variable if decoding could not fill its final collections. */
@@ -127,29 +161,30 @@ final class ClassMethods {
     }
 
     /** Checks the parameters that have one type, because reordering them changes nothing that javac or the JVM checks. */
-    private CodeBlock orderChecks() {
+    private void checkOrder(MethodBody body) {
         Map<TypeName, List<String>> byType = access.parameters().stream()
                 .collect(Collectors.groupingBy(
                         component -> type(component).withoutAnnotations(), LinkedHashMap::new, Collectors.toList()));
-        CodeBlock.Builder code = CodeBlock.builder();
         byType.forEach((type, group) -> {
             if (group.size() > 1) {
                 Function<String, CodeBlock> differs = component -> type.isPrimitive()
                         ? CodeBlock.of("$L != $L", value(component), parameter(component))
                         : CodeBlock.of("!$T.equals($L, $L)", Objects.class, value(component), parameter(component));
                 // A permutation moves at least two, so the last one needs no comparison.
-                code.beginControlFlow("if ($L)", join(group.subList(0, group.size() - 1), differs, "\n|| "))
-                        .addStatement(
+                CodeBlock mayBePermuted = join(group.subList(0, group.size() - 1), differs, "\n|| ");
+                body.begin("if ($L)", body.evaluate(TypeName.BOOLEAN, mayBePermuted));
+                body.forEach(
+                        List.of(group),
+                        all -> body.statement(
                                 "$1T.requireSameOrder($2T.class,$W$3T.asList($4L),$W$3T.asList($5L))",
                                 CLASS_VALUES,
                                 struct.className(),
                                 Arrays.class,
-                                join(group, this::parameter, ",$W"),
-                                join(group, this::value, ",$W"))
-                        .endControlFlow();
+                                join(all, this::parameter, ",$W"),
+                                join(all, this::value, ",$W")));
+                body.end();
             }
         });
-        return code.build();
     }
 
     private static CodeBlock join(List<String> components, Function<String, CodeBlock> code, String separator) {
@@ -157,7 +192,7 @@ final class ClassMethods {
     }
 
     CodeBlock parameter(String component) {
-        return CodeBlock.of("$N", locals.of(component));
+        return CodeBlock.of("$N", variables.getOrDefault(component, locals.of(component)));
     }
 
     CodeBlock value(String component) {

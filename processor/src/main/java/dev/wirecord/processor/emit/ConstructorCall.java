@@ -2,11 +2,13 @@ package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Emits the expression that calls the canonical constructor of a record. */
@@ -14,10 +16,10 @@ final class ConstructorCall {
 
     private ConstructorCall() {}
 
-    /** Returns the call as a self-contained expression, given each component's argument. */
+    /** Returns the call as a self-contained expression, given each component's default. */
     static CodeBlock expression(StructModel struct, Map<String, CodeBlock> arguments) {
         MethodBody body = new MethodBody(new MethodBody.VersionTakers(), List.of(), struct, SplitMethod.Result.NONE);
-        CodeBlock call = emit(struct, arguments, new LocalNames(struct), body);
+        CodeBlock call = emit(struct, arguments, new LocalNames(struct), body, (field, value) -> CodeBlock.of("false"));
         if (!body.isSplit()) {
             return call;
         }
@@ -26,12 +28,17 @@ final class ConstructorCall {
     }
 
     /** Returns the call for use in {@code body}, given each component's argument. Arguments are evaluated in order. */
-    static CodeBlock emit(StructModel struct, Map<String, CodeBlock> arguments, LocalNames locals, MethodBody body) {
+    static CodeBlock emit(
+            StructModel struct,
+            Map<String, CodeBlock> arguments,
+            LocalNames locals,
+            MethodBody body,
+            BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
         if (!body.isSplit()) {
             return call(struct, struct.components().stream().map(arguments::get));
         }
         // C2 cannot compile the call, so conversions and defaults are evaluated in other parts.
-        Map<String, TypeName> variables = new LinkedHashMap<>();
+        Map<String, String> variables = new HashMap<>();
         body.forEach(struct.components(), component -> {
             CodeBlock argument = arguments.get(component);
             String variable = locals.of(component);
@@ -39,17 +46,34 @@ final class ConstructorCall {
                 variable = locals.argumentOf(component);
                 body.statement("$L =$W$L", body.variable(type(struct, component), variable), argument);
             }
-            variables.put(variable, type(struct, component));
+            variables.put(component, variable);
         });
-        return body.part(struct.className(), () -> {
-            // The copies make this part larger than FreqInlineSize. C2 would otherwise inline it, and then reject
-            // each of its callers too.
-            variables.forEach(
-                    (variable, type) -> body.statement("$1T $2N = this.$2N", type.withoutAnnotations(), variable));
-            body.statement(
-                    "return $L",
-                    call(struct, variables.keySet().stream().map(variable -> CodeBlock.of("$N", variable))));
-        });
+        if (struct.access() instanceof ClassAccess access) {
+            return body.part(
+                    struct.className(), () -> new ClassMethods(struct, access, locals, variables).create(body, isSet));
+        }
+        CodeBlock call =
+                call(struct, struct.components().stream().map(each -> CodeBlock.of("$N", variables.get(each))));
+        return isolate(struct, struct.components(), variables, body, call);
+    }
+
+    /** Moves a call that takes these components and returns an instance into a part of its own, if the body is split. */
+    static CodeBlock isolate(
+            StructModel struct,
+            List<String> components,
+            Map<String, String> variables,
+            MethodBody body,
+            CodeBlock call) {
+        return !body.isSplit()
+                ? call
+                : body.part(struct.className(), () -> {
+                    // The copies make this part larger than FreqInlineSize. C2 would otherwise inline it, and then
+                    // reject
+                    // each of its callers too.
+                    components.forEach(each -> body.statement(
+                            "$1T $2N = this.$2N", type(struct, each).withoutAnnotations(), variables.get(each)));
+                    body.statement("return $L", call);
+                });
     }
 
     private static CodeBlock call(StructModel struct, Stream<CodeBlock> arguments) {

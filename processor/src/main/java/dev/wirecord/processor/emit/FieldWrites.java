@@ -2,7 +2,6 @@ package dev.wirecord.processor.emit;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.ClassAccess;
@@ -29,7 +28,6 @@ final class FieldWrites {
 
     private final ClassMethods methods;
     private final ClassAccess access;
-    private final FactoryParts parts;
     private final BiFunction<FieldModel, CodeBlock, CodeBlock> isSet;
 
     /** The fields that the constructor has set and that can be set again, followed by those that it has not set. */
@@ -39,7 +37,6 @@ final class FieldWrites {
     FieldWrites(ClassMethods methods, ClassAccess access, BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
         this.methods = methods;
         this.access = access;
-        this.parts = new FactoryParts(methods);
         this.isSet = isSet;
         this.order = Stream.concat(
                         access.parameters().stream()
@@ -57,66 +54,53 @@ final class FieldWrites {
         return !isParameter(component) && (mode(component) == Mode.SETTER || mode(component) == Mode.FINAL_SETTER);
     }
 
-    /** Returns the statements for a class without setters. */
-    CodeBlock plain() {
-        CodeBlock.Builder code = CodeBlock.builder();
-        order.forEach(component -> write(code, component, methods.argument(component)));
-        parts.flushWrites(code);
-        return code.build();
+    /** Emits the statements for a class without setters. */
+    void plain(MethodBody body) {
+        body.forEach(order, component -> write(body, component, methods.argument(component)));
     }
 
-    /** Returns the methods that the statements of {@link #plain} or {@link #checked} call. */
-    List<MethodSpec> parts() {
-        return parts.methods();
-    }
-
-    /** Returns the statements that set the fields, and assign a variable whether no setter has changed an earlier one. */
-    CodeBlock checked(String isIntact) {
-        CodeBlock.Builder code = CodeBlock.builder();
+    /** Emits the statements that set the fields, and returns the condition that no setter has changed an earlier one. */
+    CodeBlock checked(MethodBody body) {
         List<CodeBlock> conditions = new ArrayList<>();
-        for (int i = 0; i < order.size(); i++) {
-            String component = order.get(i);
-            CodeBlock argument = methods.argument(component);
-            if (!isAssigned(component) || order.stream().skip(i + 1L).noneMatch(this::callsSetter)) {
-                write(code, component, argument);
-                continue;
+        body.forEach(order, component -> {
+            boolean isBeforeSetter =
+                    order.stream().skip(order.indexOf(component) + 1L).anyMatch(this::callsSetter);
+            if (isAssigned(component) && isBeforeSetter) {
+                conditions.add(writeChecked(body, component));
+            } else {
+                write(body, component, methods.argument(component));
             }
-            if (isParameter(component)) {
-                argument = methods.parameter(component);
-            } else if (!argument.equals(methods.parameter(component))) {
-                String copy = methods.locals().argumentOf(component);
-                parts.flushWrites(code);
-                code.addStatement("$T $N = $L", methods.type(component), copy, argument);
-                argument = CodeBlock.of("$N", copy);
-            }
-            write(code, component, argument);
-            CodeBlock hasValue = hasValue(component, argument);
-            if (isCheckedOnce(component)) {
-                List<CodeBlock> isDifferent = new ArrayList<>(presence(component));
-                isDifferent.add(CodeBlock.of("$L != $L", methods.value(component), argument));
-                CodeBlock condition = isComparedByValue(component)
-                        ? CodeBlock.of("!($L)", and(isDifferent))
-                        : CodeBlock.of("(!($L) || $L)", and(isDifferent), hasValue);
-                if (isInPart(component, argument)) {
-                    parts.addCondition(component, condition);
-                } else {
-                    conditions.add(condition);
-                }
-                continue;
-            }
-            parts.flushWrites(code);
-            String flag = methods.locals().flagOf(component);
-            code.addStatement("boolean $N = $L", flag, and(presence(component), hasValue));
-            conditions.add(CodeBlock.of("(!$N || $L)", flag, hasValue));
+        });
+        return and(SplitMethod.partition(conditions).stream()
+                .map(group -> body.evaluate(TypeName.BOOLEAN, and(group)))
+                .toList());
+    }
+
+    /** Sets a field, and returns the condition that it still has that value. */
+    private CodeBlock writeChecked(MethodBody body, String component) {
+        CodeBlock argument = isParameter(component) ? methods.parameter(component) : methods.argument(component);
+        if (!argument.equals(methods.parameter(component))) {
+            String copy = methods.locals().argumentOf(component);
+            body.statement("$L = $L", body.variable(methods.type(component), copy), argument);
+            argument = CodeBlock.of("$N", copy);
         }
-        parts.flushWrites(code);
-        conditions.addAll(parts.flushConditions());
-        return code.addStatement("$N = $L", isIntact, and(conditions)).build();
+        write(body, component, argument);
+        CodeBlock hasValue = hasValue(component, argument);
+        if (isCheckedOnce(component)) {
+            CodeBlock isDifferent =
+                    and(presence(component), CodeBlock.of("$L != $L", methods.value(component), argument));
+            return isComparedByValue(component)
+                    ? CodeBlock.of("!($L)", isDifferent)
+                    : CodeBlock.of("(!($L) || $L)", isDifferent, hasValue);
+        }
+        String flag = methods.locals().newFlagOf(component);
+        body.statement("$L = $L", body.variable(TypeName.BOOLEAN, flag), and(presence(component), hasValue));
+        return CodeBlock.of("(!$N || $L)", flag, hasValue);
     }
 
     /**
-     * Returns whether a scalar is compared only at the end. C2 cannot compile the factory of a wide class, so each comparison
-     * costs time there. A setter that changes its own argument then causes a needless, but harmless, second start.
+     * Returns whether a scalar is compared only at the end. A wide class is set and compared in separate methods, so the JIT
+     * cannot remove the comparisons. A setter that changes its own argument then causes a needless, but harmless, second start.
      */
     private boolean isCheckedOnce(String component) {
         FieldModel field = methods.struct().field(component);
@@ -160,48 +144,32 @@ final class FieldWrites {
                     and(notDefault(component)),
                     expression(component, methods.argument(component)),
                     methods.value(component));
-            addIf(code, guard(component), call);
+            code.add(when(guard(component), call));
         }
         return code.addStatement("$N.restore()", restorer).build();
     }
 
-    /** Returns the statements that fill final collections, which no setter can change afterwards, and verify final fields. */
-    CodeBlock finish() {
-        CodeBlock.Builder code = CodeBlock.builder();
-        order.stream()
-                .filter(component -> mode(component) == Mode.FILL)
-                .forEach(component ->
-                        addIf(code, presence(component), expression(component, methods.argument(component))));
-        order.stream()
-                .filter(component -> mode(component).isFinal())
-                .forEach(component -> addIf(
-                        code,
+    /** Emits the statements that fill final collections, which no setter can change afterwards, and verify final fields. */
+    void finish(MethodBody body) {
+        body.forEach(
+                order.stream().filter(component -> mode(component) == Mode.FILL).toList(),
+                component -> body.add(when(presence(component), expression(component, methods.argument(component)))));
+        body.forEach(
+                order.stream().filter(component -> mode(component).isFinal()).toList(),
+                component -> body.add(when(
                         presence(component),
                         CodeBlock.of(
                                 "$T.requireRestored($L, $L, $L)",
                                 VALUES,
                                 methods.place(component),
                                 methods.value(component),
-                                methods.parameter(component))));
-        return code.build();
+                                methods.parameter(component)))));
     }
 
-    private void write(CodeBlock.Builder code, String component, CodeBlock argument) {
-        if (isParameter(component) || !isAssigned(component)) {
-            return;
+    private void write(MethodBody body, String component, CodeBlock argument) {
+        if (!isParameter(component) && isAssigned(component)) {
+            body.add(when(guard(component), expression(component, argument)));
         }
-        CodeBlock.Builder statement = CodeBlock.builder();
-        addIf(statement, guard(component), expression(component, argument));
-        if (isInPart(component, argument)) {
-            parts.addWrite(component, statement.build());
-        } else {
-            parts.flushWrites(code);
-            code.add(statement.build());
-        }
-    }
-
-    private boolean isInPart(String component, CodeBlock argument) {
-        return isCheckedOnce(component) && argument.equals(methods.parameter(component));
     }
 
     /** Returns whether a field gets its value from a setter or an assignment. */
@@ -256,14 +224,14 @@ final class FieldWrites {
                 : List.of();
     }
 
-    private static void addIf(CodeBlock.Builder code, List<CodeBlock> conditions, CodeBlock statement) {
-        if (conditions.isEmpty()) {
-            code.addStatement(statement);
-        } else {
-            code.beginControlFlow("if ($L)", and(conditions))
-                    .addStatement(statement)
-                    .endControlFlow();
-        }
+    private static CodeBlock when(List<CodeBlock> conditions, CodeBlock statement) {
+        CodeBlock.Builder code = CodeBlock.builder();
+        return conditions.isEmpty()
+                ? code.addStatement(statement).build()
+                : code.beginControlFlow("if ($L)", and(conditions))
+                        .addStatement(statement)
+                        .endControlFlow()
+                        .build();
     }
 
     private static CodeBlock and(List<CodeBlock> conditions, CodeBlock last) {

@@ -42,6 +42,11 @@ final class LocalNames {
 
     /** The variable that says whether a component has been read. */
     String flagOf(String component) {
-        return flags.computeIfAbsent(component, name -> scope.claim("has" + MethodNames.capitalised(name)));
+        return flags.computeIfAbsent(component, this::newFlagOf);
+    }
+
+    /** Allocates a boolean variable that is named after a component. */
+    String newFlagOf(String component) {
+        return scope.claim("has" + MethodNames.capitalised(component));
     }
 }

@@ -98,6 +98,11 @@ final class MethodBody {
         return split.addPart(returns, capture(emit), variables);
     }
 
+    /** Returns an expression, or in a split body the call of a part that evaluates it. */
+    CodeBlock evaluate(TypeName type, CodeBlock expression) {
+        return isSplit() ? part(type, () -> statement("return $L", expression)) : expression;
+    }
+
     private CodeBlock capture(Runnable emit) {
         CodeBlock.Builder outer = code;
         code = CodeBlock.builder();

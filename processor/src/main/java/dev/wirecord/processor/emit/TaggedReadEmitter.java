@@ -89,10 +89,12 @@ final class TaggedReadEmitter {
         body.forEach(known, field -> {
             boolean declared = versions.stream().anyMatch(field.schema()::isPositional);
             if (!declared && versions.stream().anyMatch(field.schema()::isTagged)) {
-                body.statement(
-                        "$L = $L",
-                        body.variable(reads.type(field), locals.of(field.component())),
-                        reads.initialValue(field, true));
+                CodeBlock variable = body.variable(reads.type(field), locals.of(field.component()));
+                CodeBlock value = reads.initialValue(field, true);
+                // The variables of a split body are fields, which start as null.
+                if (!body.isSplit() || !value.equals(CodeBlock.of("null"))) {
+                    body.statement("$L = $L", variable, value);
+                }
             }
             if (isFlagged(field)) {
                 body.statement(

@@ -55,7 +55,12 @@ final class TaggedWriteEmitter {
         body.statement(BEGIN_SECTION);
         Deque<Gap> gaps = struct.keepsTaggedFields() ? gaps() : new ArrayDeque<>();
         if (gaps.size() > 1) {
-            body.statement("$L = !$L.isEmpty()", body.variable(TypeName.BOOLEAN, unknownFlag()), unknown());
+            body.statement(
+                    "$L = $L",
+                    body.variable(RuntimeNames.TAGGED_FIELDS, local("unknown")),
+                    Accessors.taggedFields(struct, variable));
+            body.statement(
+                    "$L = !$L.isEmpty()", body.variable(TypeName.BOOLEAN, local("anyUnknown")), local("unknown"));
         }
         body.forEach(known, field -> {
             putGaps(gaps, field.schema().tag(), body);
@@ -105,7 +110,7 @@ final class TaggedWriteEmitter {
     private void putGaps(Deque<Gap> gaps, int tag, MethodBody body) {
         while (gaps.size() > 1 && gaps.element().last() < tag) {
             // An event by name has a gap before each field, and the JIT does not inline that many calls.
-            body.begin("if ($N)", unknownFlag());
+            body.begin("if ($N)", local("anyUnknown"));
             body.statement("at = $L", put(gaps.remove()));
             body.end();
         }
@@ -120,13 +125,13 @@ final class TaggedWriteEmitter {
                 gap.last());
     }
 
-    /** Returns the variable that says whether there are unknown fields. */
-    private String unknownFlag() {
-        return variable.equals("anyUnknown") ? "anyUnknownTags" : "anyUnknown";
+    /** Returns the name of a local variable, which must differ from the struct's. */
+    private String local(String name) {
+        return variable.equals(name) ? name + "Tags" : name;
     }
 
     private CodeBlock unknown() {
-        return Accessors.taggedFields(struct, variable);
+        return gaps().size() > 1 ? CodeBlock.of("$N", local("unknown")) : Accessors.taggedFields(struct, variable);
     }
 
     private CodeBlock value(FieldModel field) {
