@@ -12,6 +12,7 @@ import dev.wirecord.json.internal.StructOutline;
 import dev.wirecord.json.internal.StructOutline.Field;
 import dev.wirecord.logical.Events;
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.schema.FieldSchema;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -290,9 +291,20 @@ final class SourceValues {
         // Struct.get would also replace a null that both sides can hold.
         if (schema != null && schema.defaultValue() != null && !(isNullable && schema.isOptional())) {
             object.set(name, value(target, schema, schema.defaultValue()));
-        } else if (isNullable) {
+        } else if (isNullable && !isNullIfOmitted(target)) {
             object.putNull(name);
         }
         // Otherwise the field is omitted, which the encoder accepts for tagged and versioned fields.
+    }
+
+    /** Returns whether the encoder need not see a null. It must if the field has two names, to reject a row that has both. */
+    private boolean isNullIfOmitted(Field field) {
+        FieldSchema schema = field.schema();
+        return columns != null
+                && field.kind() != Kind.UNION_CASE
+                && schema.hasTag()
+                && schema.isNullByDefault()
+                && field.facts().aliases().isEmpty()
+                && field.facts().component().isEmpty();
     }
 }
