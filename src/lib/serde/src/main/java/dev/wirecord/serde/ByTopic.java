@@ -1,8 +1,10 @@
 package dev.wirecord.serde;
 
 import dev.wirecord.codec.MessageCodec;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +18,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class ByTopic<V> {
 
-    // A client that creates topic names without end must not fill the heap.
-    private static final int MAX_CACHED_TOPICS = 10_000;
+    // A client that creates topic names or subclasses without end must not fill the heap.
+    private static final int MAX_CACHED = 10_000;
 
-    /** What a topic's name selects, and whether a {@link SourceHeader} can select something else. */
-    private record Route<V>(@Nullable V value, boolean dependsOnHeaders) {}
+    /**
+     * What a topic's name selects.
+     *
+     * @param dependsOnHeaders whether a {@link SourceHeader} can select something else
+     * @param names the topic, and its name without each standard suffix
+     */
+    private record Route<V>(@Nullable V value, boolean dependsOnHeaders, List<String> names) {}
 
     private final Map<String, V> mapped;
     private final @Nullable V unmapped;
     private final boolean isKey;
     private final boolean usesTypeHeader;
     private final Map<String, Route<V>> cache = new ConcurrentHashMap<>();
+    // Keyed by name, so that no key holds a class loader.
+    private final Map<String, V> selected = new ConcurrentHashMap<>();
     private final Map<MessageCodec<?>, String> typeNames = new ConcurrentHashMap<>();
 
     /** Creates a mapping; {@code isKey} selects the configs that errors name. */
@@ -58,6 +67,23 @@ final class ByTopic<V> {
         return typeNames.computeIfAbsent(codec, TypeHeader::nameOf);
     }
 
+    /** Returns the result of a search among all entries for the name of a class or an event. Only a match is cached. */
+    @Nullable V select(String name, Supplier<@Nullable V> search) {
+        V value = selected.get(name);
+        if (value == null) {
+            value = search.get();
+            if (value != null && selected.size() < MAX_CACHED) {
+                selected.put(name, value);
+            }
+        }
+        return value;
+    }
+
+    /** Returns the topic, followed by each name that remains when one more standard suffix is removed. */
+    List<String> namesOf(String topic) {
+        return route(topic).names();
+    }
+
     /** Returns whether the topic itself is listed. */
     boolean hasEntry(@Nullable String topic) {
         return topic != null && mapped.containsKey(topic);
@@ -74,7 +100,11 @@ final class ByTopic<V> {
         }
         // A record that was retried has one header for each hop.
         String source = topic;
-        for (SourceHeader header : SourceHeader.of(headers)) {
+        List<SourceHeader> sources = SourceHeader.of(headers);
+        if (sources.isEmpty()) {
+            return route.value();
+        }
+        for (SourceHeader header : sources) {
             if (route(source).dependsOnHeaders() && applies(header, source)) {
                 source = header.topic();
             }
@@ -101,11 +131,13 @@ final class ByTopic<V> {
         Route<V> route = cache.get(topic);
         if (route == null) {
             V entry = entry(topic);
-            boolean isCovered = TopicNames.withoutStandardSuffixes(topic).anyMatch(mapped::containsKey);
+            List<String> names = TopicNames.withoutStandardSuffixes(topic).toList();
+            boolean isCovered = names.stream().anyMatch(mapped::containsKey);
             route = new Route<>(
                     entry == null ? unmapped : entry,
-                    !isCovered && (unmapped == null || TopicNames.holdsCopies(topic)));
-            if (cache.size() < MAX_CACHED_TOPICS) {
+                    !isCovered && (unmapped == null || TopicNames.holdsCopies(topic)),
+                    names);
+            if (cache.size() < MAX_CACHED) {
                 cache.put(topic, route);
             }
         }

@@ -48,13 +48,14 @@ record Fallback<P>(
 
     /** Returns whether a topic stays in the previous format, or is a retry or dead letter topic of one that does. */
     boolean covers(@Nullable String topic, ByTopic<?> mapping) {
-        return topics != null
-                && topic != null
-                && TopicNames.withoutStandardSuffixes(topic)
-                        .filter(name -> topics.contains(name) || mapping.hasEntry(name))
-                        .findFirst()
-                        .filter(topics::contains)
-                        .isPresent();
+        if (topics != null && topic != null) {
+            for (String name : mapping.namesOf(topic)) {
+                if (topics.contains(name) || mapping.hasEntry(name)) {
+                    return topics.contains(name);
+                }
+            }
+        }
+        return false;
     }
 
     /**

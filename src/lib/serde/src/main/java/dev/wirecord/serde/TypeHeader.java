@@ -78,13 +78,17 @@ final class TypeHeader {
         if (!appliesTo(mapping, topic) || headers == null || mapping.hasEntry(topic)) {
             return null;
         }
+        ValueEncoder<T> found = mapping.select(value.getClass().getName(), () -> search(mapping, value));
+        return found == null ? null : found.forClassOf(value);
+    }
+
+    private static <T> @Nullable ValueEncoder<T> search(ByTopic<ValueEncoder<T>> mapping, T value) {
         return mapping.all()
                 .filter(each -> each.forClassOf(value) != null)
                 .min(Comparator.comparing(ValueEncoder::versions))
                 .filter(found -> named(mapping, found.typeName(), mapping.all().map(ValueEncoder::codec))
                                 .size()
                         == 1)
-                .map(found -> found.forClassOf(value))
                 .orElse(null);
     }
 
@@ -99,9 +103,14 @@ final class TypeHeader {
         if (listed != null && mapping.typeName(listed).equals(name)) {
             return listed;
         }
-        List<MessageCodec<T>> allowed = mapping.hasEntry(topic)
-                ? List.of(Objects.requireNonNull(listed))
-                : mapping.all().toList();
+        return mapping.hasEntry(topic)
+                ? only(mapping, topic, name, List.of(Objects.requireNonNull(listed)))
+                : Objects.requireNonNull(mapping.select(
+                        name, () -> only(mapping, topic, name, mapping.all().toList())));
+    }
+
+    private static <T> MessageCodec<T> only(
+            ByTopic<?> mapping, @Nullable String topic, String name, List<MessageCodec<T>> allowed) {
         List<MessageCodec<T>> matches = named(mapping, name, allowed.stream());
         if (matches.size() == 1) {
             return matches.get(0);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.support.Allocation;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.TopologyTestDriver;
 import org.apache.kafka.streams.kstream.Materialized;
@@ -454,5 +456,47 @@ class TypeHeaderTest {
             assertEquals(new Payment("1717"), payments.get(1).value());
             assertEquals(typed("Payment"), payments.get(1).headers());
         }
+    }
+
+    @Test
+    void aCachedAnswerDoesNotApplyToATopicWithItsOwnEntry() {
+        WirecordSerializer<Object> serializer = serializer();
+        WirecordDeserializer<Object> deserializer = deserializer();
+        Headers headers = typed();
+
+        assertEquals(
+                PAYMENT, deserializer.deserialize("audit", headers, serializer.serialize("audit", headers, PAYMENT)));
+
+        assertThrows(ClassCastException.class, () -> serializer.serialize("sales", typed(), PAYMENT));
+        assertRejected(() -> deserializer.deserialize("sales", headers, PAYMENT_BYTES), "names Payment");
+        assertRejected(() -> deserializer.deserialize("audit", typed("Other"), PAYMENT_BYTES), "topic audit");
+        assertRejected(() -> deserializer.deserialize("later", typed("Other"), PAYMENT_BYTES), "topic later");
+    }
+
+    @Test
+    void anUnlistedTopicAndTheFallbackTopicsNeedNoSearchForEachRecord() {
+        long listed = allocatedForEachRecord("payments");
+        long unlisted = allocatedForEachRecord("audit");
+        configs.put("wirecord.value.fallback.deserializer", StringDeserializer.class);
+        configs.put("wirecord.value.fallback.format", "json");
+        configs.put("wirecord.value.fallback.topics", "legacy");
+        long withFallback = allocatedForEachRecord("payments");
+
+        // Each search allocated a stream or a regular expression's matcher.
+        assertTrue(unlisted < listed + 400, unlisted + " bytes instead of " + listed);
+        assertTrue(withFallback < listed + 200, withFallback + " bytes instead of " + listed);
+    }
+
+    private long allocatedForEachRecord(String topic) {
+        WirecordSerializer<Object> serializer = serializer();
+        WirecordDeserializer<Object> deserializer = deserializer();
+        int records = 1000;
+        return Allocation.of(() -> {
+                    for (int i = 0; i < records; i++) {
+                        Headers headers = new RecordHeaders();
+                        deserializer.deserialize(topic, headers, serializer.serialize(topic, headers, PAYMENT));
+                    }
+                })
+                / records;
     }
 }
