@@ -131,6 +131,23 @@
       <artifactId>sbe-tool</artifactId>
       <version>${sbe.version}</version>
     </dependency>
+
+    <!-- The broker of ClientCost. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-oracle</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.logging.log4j</groupId>
+      <artifactId>log4j-slf4j-impl</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -270,6 +287,34 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Measures a producer and a consumer against a broker; -Dclients passes system properties to ClientCost. -->
+      <id>clients</id>
+      <properties>
+        <clients/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <commandlineArgs>-Xms512m -Xmx512m ${clients} -cp %classpath dev.wirecord.jmh.ClientCost</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Measures and prints what the catalog costs to compile, to ship and to start. -->
       <id>cost</id>

@@ -1,5 +1,6 @@
 package dev.wirecord.jmh;
 
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.connect.WirecordConverter;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.jmh.value.Events;
@@ -9,6 +10,7 @@ import dev.wirecord.serde.WirecordSerializer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -47,9 +49,14 @@ final class ConnectRecords {
 
     /** Returns events as a sink gets them, and verifies that a source writes the serde's bytes for them. */
     static List<SchemaAndValue> events() {
-        Converter converter = wirecord(eventSchema());
-        Serializer<OrderPlaced> serializer = WirecordSerializer.of(OrderPlacedCodec.INSTANCE);
-        return Stream.generate(new Events()::orderPlaced)
+        return events(OrderPlacedCodec.INSTANCE, new Events()::orderPlaced);
+    }
+
+    /** Returns other events as {@link #events()} does. */
+    static <T> List<SchemaAndValue> events(MessageCodec<T> codec, Supplier<T> values) {
+        Converter converter = wirecord(SchemaPrinter.print(codec.schema()));
+        Serializer<T> serializer = WirecordSerializer.of(codec);
+        return Stream.generate(values)
                 .limit(SLOTS)
                 .map(event -> {
                     byte[] bytes = serializer.serialize(TOPIC, event);

@@ -1,5 +1,9 @@
 package dev.wirecord.jmh;
 
+import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.jmh.value.Events;
+import dev.wirecord.jmh.wide.NamedSparseEvent;
+import dev.wirecord.jmh.wide.NamedSparseEventCodec;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -10,27 +14,47 @@ import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
-/** Converts the business event for a sink and for a source. The baseline is {@code JsonConverter} without schemas. */
+/** Converts an event for a sink and for a source. The baseline is {@code JsonConverter} without schemas. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 100)
 public class ConnectValues {
 
+    /** The event. */
+    public enum Event {
+        BUSINESS,
+        /** 60 fields by name, of which 35 are null on average. */
+        SPARSE
+    }
+
+    @Param
+    public Event event;
+
     private ConnectRecords records;
 
     @Setup(Level.Trial)
     public void setUp(BenchmarkParams params) {
+        boolean isSparse = event == Event.SPARSE;
+        Events events = new Events();
         Converter converter = params.getBenchmark().endsWith("Ours")
-                ? ConnectRecords.wirecord(ConnectRecords.eventSchema())
+                ? ConnectRecords.wirecord(
+                        isSparse
+                                ? SchemaPrinter.print(NamedSparseEventCodec.INSTANCE.schema())
+                                : ConnectRecords.eventSchema())
                 : schemalessJson();
-        records = new ConnectRecords(converter, ConnectRecords.events());
+        records = new ConnectRecords(
+                converter,
+                isSparse
+                        ? ConnectRecords.events(NamedSparseEventCodec.INSTANCE, () -> NamedSparseEvent.random(events))
+                        : ConnectRecords.events());
     }
 
     private static Converter schemalessJson() {

@@ -111,11 +111,13 @@ public final class RatioTable {
         });
         appendTable(
                 text,
-                "| operation | kafka | ours | limit | kafka/ours | ours/limit | kafka B | ours B | limit B | ours/kafka B |",
+                "| operation | kafka | ours | limit | kafka/ours | ours/limit | kafka B | ours B | limit B |"
+                        + " ours/kafka B |",
                 besideKafka);
         appendTable(
                 text,
-                "| operation | ours | protobuf/ours | avro/ours | fory/ours | sbe/ours | ours B | protobuf B | avro B | fory B | sbe B |",
+                "| operation | ours | protobuf/ours | avro/ours | fory/ours | sbe/ours | ours B | protobuf B | avro B"
+                        + " | fory B | sbe B |",
                 besidePeers);
         appendTable(text, "| operation | typed | ours | ours/typed | typed B | ours B |", besideTyped);
         appendTable(text, "| operation | baseline | ours | ours/baseline | baseline B | ours B |", besideBaseline);
@@ -140,10 +142,10 @@ public final class RatioTable {
                 " | ",
                 name,
                 number(values(sides, RatioTable::fastest)[Side.OURS.ordinal()], 1),
-                number(ratio(sides.get(Side.PROTOBUF), rebuilt), 2),
-                number(ratio(sides.get(Side.AVRO), rebuilt), 2),
-                number(ratio(sides.get(Side.FORY), ours), 2),
-                number(ratio(sides.get(Side.SBE), ours), 2),
+                ratio(sides.get(Side.PROTOBUF), rebuilt),
+                ratio(sides.get(Side.AVRO), rebuilt),
+                ratio(sides.get(Side.FORY), ours),
+                ratio(sides.get(Side.SBE), ours),
                 number(bytes[Side.OURS.ordinal()], 0),
                 number(bytes[Side.PROTOBUF.ordinal()], 0),
                 number(bytes[Side.AVRO.ordinal()], 0),
@@ -160,7 +162,7 @@ public final class RatioTable {
                 name,
                 number(time[baseline.ordinal()], 1),
                 number(time[Side.OURS.ordinal()], 1),
-                number(ratio(sides.get(Side.OURS), sides.get(baseline)), 2),
+                ratio(sides.get(Side.OURS), sides.get(baseline)),
                 number(bytes[baseline.ordinal()], 0),
                 number(bytes[Side.OURS.ordinal()], 0));
         return "| " + cells + " |";
@@ -175,8 +177,8 @@ public final class RatioTable {
                 number(time[0], 1),
                 number(time[1], 1),
                 number(time[2], 1),
-                number(ratio(sides.get(Side.KAFKA), sides.get(Side.OURS)), 2),
-                number(ratio(sides.get(Side.OURS), sides.get(Side.LIMIT)), 2),
+                ratio(sides.get(Side.KAFKA), sides.get(Side.OURS)),
+                ratio(sides.get(Side.OURS), sides.get(Side.LIMIT)),
                 number(bytes[0], 0),
                 number(bytes[1], 0),
                 number(bytes[2], 0),
@@ -193,13 +195,17 @@ public final class RatioTable {
         return values;
     }
 
-    /** How much longer one side takes than the other. */
-    private static double ratio(List<BenchmarkResult> side, List<BenchmarkResult> other) {
+    /** Formats how much longer one side takes than the other: the median of the rounds, and their range if there are several. */
+    private static String ratio(List<BenchmarkResult> side, List<BenchmarkResult> other) {
         if (side == null || other == null) {
-            return Double.NaN;
+            return "-";
         }
-        return median(IntStream.range(0, Math.min(side.size(), other.size()))
-                .mapToDouble(round -> ratio(times(side.get(round)), times(other.get(round)))));
+        double[] rounds = IntStream.range(0, Math.min(side.size(), other.size()))
+                .mapToDouble(round -> ratio(times(side.get(round)), times(other.get(round))))
+                .sorted()
+                .toArray();
+        String range = " (" + number(rounds[0], 2) + "-" + number(rounds[rounds.length - 1], 2) + ")";
+        return number(median(DoubleStream.of(rounds)), 2) + (rounds.length > 1 ? range : "");
     }
 
     private static double ratio(double[] times, double[] otherTimes) {

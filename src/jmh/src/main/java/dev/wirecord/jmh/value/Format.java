@@ -89,9 +89,22 @@ public final class Format<T> {
         }
     }
 
+    /** Returns the next value. */
+    public T next() {
+        return values[slot++ & (SLOTS - 1)];
+    }
+
+    public Serializer<T> serializer() {
+        return serializer;
+    }
+
+    public Deserializer<?> deserializer() {
+        return deserializer;
+    }
+
     /** Serializes the next value. */
     public byte[] serialize() {
-        return serializer.serialize(TOPIC, values[slot++ & (SLOTS - 1)]);
+        return serializer.serialize(TOPIC, next());
     }
 
     /** Deserializes the next value. */

@@ -33,7 +33,7 @@ import org.apache.kafka.common.TopicPartition;
  *   <li>{@code work}: comma-separated constants of {@link Work} (all);
  *   <li>{@code count}: the records or requests in one round (by default, each work has its own number);
  *   <li>{@code baseline}: the name of the side that ratios refer to ({@code direct});
- *   <li>{@code othersOnly}: leaves out the byte copy and {@code KafkaProxy} (false).
+ *   <li>{@code othersOnly}: leaves out the byte copy, and {@code KafkaProxy} with and without a record filter (false).
  * </ul>
  */
 final class ProxyLoad {
@@ -63,6 +63,9 @@ final class ProxyLoad {
             if (!Boolean.getBoolean("othersOnly")) {
                 load.targets.add(Target.start("byte copy", java(ByteCopy.class), copy, copied, PREFIX));
                 load.targets.add(Target.start("proxy", java(ProxyAlone.class), freePort(), broker.port(), PREFIX));
+                List<String> filtering = new ArrayList<>(java(ProxyAlone.class));
+                filtering.add("records");
+                load.targets.add(Target.start("record filter", filtering, freePort(), broker.port(), PREFIX));
             }
             load.startOthers(List.of(others), broker.port());
             for (Work work : selectedWork()) {

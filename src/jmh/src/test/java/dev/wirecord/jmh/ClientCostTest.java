@@ -1,0 +1,25 @@
+package dev.wirecord.jmh;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.oracle.broker.SharedBroker;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("broker")
+class ClientCostTest {
+
+    @Test
+    void everyFormatPassesThroughBothClientsWithEachCompression() {
+        List<String> lines = ClientCost.measure(SharedBroker.get().bootstrapServers(), 0, 1, 100, 0);
+
+        assertEquals(
+                12,
+                lines.stream()
+                        .map(line -> line.replaceFirst(" +\\d.*", ""))
+                        .distinct()
+                        .count(),
+                lines::toString);
+    }
+}
