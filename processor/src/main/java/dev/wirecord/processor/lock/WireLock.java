@@ -179,7 +179,12 @@ public final class WireLock {
         drafts.keySet().removeIf(isGone);
         updated.keySet().stream()
                 .filter(isGone)
-                .forEach(record -> diagnostics.report(anchor, LockProblem.LOCK_MESSAGE_GONE, record, name()));
+                .forEach(record -> diagnostics.report(
+                        anchor,
+                        LockProblem.LOCK_MESSAGE_GONE,
+                        record,
+                        name(),
+                        record.substring(record.lastIndexOf('.') + 1)));
         if (base != null && diagnostics.isClean()) {
             base.noteDeleted(updated.keySet(), anchor);
         }
