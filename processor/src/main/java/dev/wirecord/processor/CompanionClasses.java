@@ -1,5 +1,6 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.processor.declaration.AnnotationReader;
 import dev.wirecord.type.ListIndex;
 import java.io.Serializable;
 import java.util.Arrays;
@@ -31,8 +32,10 @@ final class CompanionClasses {
 
     /** Returns whether a source has our {@code @Generated}. */
     private static boolean isMarkedGenerated(TypeElement type) {
-        Generated generated = type.getAnnotation(Generated.class);
-        return generated != null && List.of(generated.value()).contains(CodecProcessor.class.getName());
+        return AnnotationReader.of(type, Generated.class)
+                .texts("value", List.of())
+                .value()
+                .contains(CodecProcessor.class.getName());
     }
 
     /** Returns whether a class has the members of a generated one. Class files do not retain {@code @Generated}. */

@@ -1,9 +1,14 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
-import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.processor.model.StructModel;
+import dev.wirecord.schema.FieldSchema;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
@@ -21,9 +26,8 @@ import javax.lang.model.util.Elements;
  */
 final class ImportedRecords {
 
-    /** For each compilation, the schemas of the records whose old classes the compiler has loaded. */
-    private static final Map<Elements, Map<String, MessageSchema>> AT_RISK =
-            Collections.synchronizedMap(new WeakHashMap<>());
+    /** For each compilation, the imported components of the records whose old classes the compiler has loaded. */
+    private static final Map<Elements, Map<String, String>> AT_RISK = Collections.synchronizedMap(new WeakHashMap<>());
 
     private ImportedRecords() {}
 
@@ -33,7 +37,7 @@ final class ImportedRecords {
         String name = message.body().className().canonicalName();
         if (elements.getTypeElement(name) != null
                 && JavacEnvironment.unwrap(environment).isPresent()) {
-            AT_RISK.computeIfAbsent(elements, key -> new HashMap<>()).put(name, message.schema());
+            AT_RISK.computeIfAbsent(elements, key -> new HashMap<>()).put(name, components(message));
         }
     }
 
@@ -44,7 +48,31 @@ final class ImportedRecords {
 
     /** Returns whether the compiler has mixed an old class into an imported record, given what was read back from it. */
     static boolean isCorrupt(Elements elements, TypeElement record, Optional<MessageModel> readBack) {
-        MessageSchema imported = AT_RISK.getOrDefault(elements, Map.of()).get(record.toString());
-        return imported != null && !readBack.map(MessageModel::schema).equals(Optional.of(imported));
+        String imported = AT_RISK.getOrDefault(elements, Map.of()).get(record.toString());
+        return imported != null && !readBack.map(ImportedRecords::components).equals(Optional.of(imported));
+    }
+
+    /** Describes the components and the values of their annotations. Javadoc is left out, because it is not read back exactly. */
+    private static String components(MessageModel message) {
+        List<Object> facts = new ArrayList<>();
+        for (StructModel struct : message.structs()) {
+            facts.add(struct.components());
+            for (FieldModel field : struct.schemaFields()) {
+                FieldSchema schema = field.schema();
+                facts.add(Arrays.asList(
+                        schema.name(),
+                        field.scalar(),
+                        schema.versions(),
+                        schema.tag(),
+                        schema.tagged(),
+                        schema.nullable(),
+                        schema.flexible(),
+                        schema.defaultText(),
+                        schema.ignorable(),
+                        schema.mapKey(),
+                        schema.entityType()));
+            }
+        }
+        return facts.toString();
     }
 }

@@ -38,8 +38,7 @@ class MissingTypesTest {
                 "record A(W x) { @KafkaValue public record W(Set<String> value) {} }",
                 "class A { public String x; public Set<String> getOther() { return null; } }",
                 "class A { public String x; public <T extends Set<T>> void setX(T x) {} }",
-                "record A(@KafkaField(adapter = A.class) Thread x) { static Set<String> toWire(Thread x) { return"
-                        + " null; } }",
+                "record A(@KafkaField(adapter = A.class) Thread x) { static Set<String> toWire(Thread x) { return null; } }",
             })
     void aForgottenImportGetsTheCompilersError(String declaration) {
         Compilation compilation = Compilations.compile(
@@ -53,13 +52,11 @@ class MissingTypesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "record Line(money.Money price) {}                                  | Order.line -> Line.price",
-                "record Line(List<Part> parts) { public record Part(List<money.Money> fees) {} } | Order.line ->"
-                        + " Line.parts -> Part.fees",
-                "class Line extends money.Money {}                                  | Order.line -> Line",
+                "record Line(money.Money price) {} | Order.line -> Line.price",
+                "record Line(List<Part> parts) { public record Part(List<money.Money> fees) {} } | Order.line -> Line.parts -> Part.fees",
+                "class Line extends money.Money {} | Order.line -> Line",
                 "record Line(@KafkaField(adapter = money.Money.class) String price) {} | Order.line -> Line.price",
-                "record Line(@KafkaField(adapter = Line.class) String price) { public static money.Money toWire(String"
-                        + " s) { return null; } } | Order.line -> Line.price -> Line.toWire",
+                "record Line(@KafkaField(adapter = Line.class) String price) { public static money.Money toWire(String s) { return null; } } | Order.line -> Line.price -> Line.toWire",
             })
     void aTypeThatOnlyALibraryNamesIsReportedWithItsPath(String line, String path) throws IOException {
         String log =

@@ -25,15 +25,15 @@ public class OldClassesTest {
 
     /** Imports two schemas twice into one directory, and prints the output of the second compilation. */
     public static void main(String[] args) throws IOException {
-        System.out.println(importTwice(Path.of(args[0])));
+        System.out.println(importTwice(Path.of(args[0]), args[1]));
     }
 
-    private static String importTwice(Path directory) throws IOException {
+    private static String importTwice(Path directory, String type) throws IOException {
         for (String name : new String[] {"Gate", "Door"}) {
             Files.writeString(directory.resolve(name + ".json"), """
                 { "type": "data", "name": "%s", "validVersions": "0-1", "flexibleVersions": "1+", "fields": [
-                  { "name": "Lane", "type": "uint16", "versions": "1+", "tag": 0, "taggedVersions": "1+" } ] }
-                """.formatted(name));
+                  { "name": "Lane", "type": "%s", "versions": "0+", "about": "The lane.  Or */ none." } ] }
+                """.formatted(name, type));
         }
         Workspace workspace = new Workspace(Files.createDirectory(directory.resolve("classes")))
                 .withOption("-Awirecord.schemas=" + directory);
@@ -45,14 +45,31 @@ public class OldClassesTest {
 
     @Test
     void importingAgainGivesOneErrorThatAdvisesCleaning() throws IOException {
-        assertAdvisesCleaning(importTwice(directory));
+        assertAdvisesCleaning(importTwice(directory, "uint16"));
     }
 
     /** This javac drops the annotations of the new record without any error of its own. */
     @Test
     @Tag("jdk")
     void aLaterJavacGivesThatErrorToo() {
-        assertAdvisesCleaning(String.join("\n", OtherJdk.require(21).run(OldClassesTest.class, directory.toString())));
+        assertAdvisesCleaning(importTwiceWithLaterJavac("uint16"));
+    }
+
+    @Test
+    @Tag("jdk")
+    void aLaterJavacStillRebuildsRecordsThatHaveNoAnnotationToLose() {
+        String log = importTwiceWithLaterJavac("int32");
+
+        // Earlier ones duplicate every component, as javac 17 does.
+        if (log.isEmpty() || OtherJdk.require(21).feature() >= 25) {
+            assertEquals("", log);
+        } else {
+            assertAdvisesCleaning(log);
+        }
+    }
+
+    private String importTwiceWithLaterJavac(String type) {
+        return String.join("\n", OtherJdk.require(21).run(OldClassesTest.class, directory.toString(), type));
     }
 
     private static void assertAdvisesCleaning(String log) {

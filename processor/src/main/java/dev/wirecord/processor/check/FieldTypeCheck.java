@@ -30,13 +30,6 @@ final class FieldTypeCheck implements MessageCheck {
         }
     }
 
-    /** Reports the fields without an encoding. */
-    static void requireEncodings(StructDeclaration struct, Diagnostics diagnostics) {
-        struct.fields().stream()
-                .filter(field -> field.type().carrier() == Carrier.NONE)
-                .forEach(field -> reportUnsupported(field, diagnostics));
-    }
-
     private static void checkTaggedFields(StructDeclaration struct, Diagnostics diagnostics) {
         List<FieldDeclaration> components = struct.taggedFields();
         for (FieldDeclaration component : components) {

@@ -30,14 +30,15 @@ public final class MessageChecks {
         ALL.forEach(check -> check.check(message, diagnostics));
     }
 
+    /** Checks a record and every record in it, like {@link #check(StructDeclaration, Diagnostics)}. */
+    public static void checkNested(StructDeclaration struct, Diagnostics diagnostics) {
+        Structs.of(struct).forEach(each -> check(each, diagnostics));
+    }
+
     /** Reports what is wrong with a record in whatever message it is used. */
     public static void check(StructDeclaration struct, Diagnostics diagnostics) {
         RecordShapeCheck.check(struct, diagnostics);
-        // Of the nested records only what the model needs: their other checks depend on the message.
-        for (StructDeclaration each : Structs.of(struct)) {
-            VersionSyntaxCheck.check(each, diagnostics);
-            FieldTypeCheck.requireEncodings(each, diagnostics);
-        }
+        VersionSyntaxCheck.check(struct, diagnostics);
         NameCheck.check(struct, diagnostics);
         FieldTypeCheck.check(struct, false, diagnostics);
 

@@ -12,6 +12,7 @@ import dev.wirecord.processor.declaration.Property;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.CopyProblem;
 import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
@@ -245,8 +246,7 @@ public final class CopyCheck {
 
     /** Ignores the enclosing types, whose annotation is for notes and must not cover every later mistake. */
     private static boolean isSuppressed(Element member) {
-        SuppressWarnings suppressed = member.getAnnotation(SuppressWarnings.class);
-        return suppressed != null && List.of(suppressed.value()).contains("wirecord");
+        return SourceAnchor.isSuppressed(member);
     }
 
     private static boolean isRetired(FieldSchema field) {

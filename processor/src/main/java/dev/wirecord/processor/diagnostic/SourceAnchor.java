@@ -46,11 +46,21 @@ public record SourceAnchor(Element element, AnnotationMirror annotation, Annotat
             return true;
         }
         for (Element each = element; each != null; each = each.getEnclosingElement()) {
-            SuppressWarnings suppressed = each.getAnnotation(SuppressWarnings.class);
-            if (suppressed != null && List.of(suppressed.value()).contains("wirecord")) {
+            if (isSuppressed(each)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Returns whether the element itself has {@code @SuppressWarnings("wirecord")}. */
+    public static boolean isSuppressed(Element element) {
+        try {
+            SuppressWarnings suppressed = element.getAnnotation(SuppressWarnings.class);
+            return suppressed != null && List.of(suppressed.value()).contains("wirecord");
+        } catch (RuntimeException e) {
+            // The value is missing, mistyped or unresolved, which the compiler reports.
+            return false;
+        }
     }
 }
