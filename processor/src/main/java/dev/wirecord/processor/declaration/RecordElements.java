@@ -1,6 +1,7 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.annotation.KafkaField;
 import java.util.List;
 import java.util.Objects;
 import javax.lang.model.element.Element;
@@ -30,10 +31,17 @@ final class RecordElements {
                 Objects.requireNonNull(component.getEnclosingElement()).getEnclosedElements())) {
             if (field.getKind() == ElementKind.FIELD
                     && field.getSimpleName().contentEquals(component.getSimpleName())) {
-                return field;
+                return hasLostAnnotation(field, component) ? component : field;
             }
         }
         return component;
+    }
+
+    /** Detects a bug of recent ecj versions: the first annotation with an enum value in a compilation does not reach the field. */
+    private static boolean hasLostAnnotation(Element field, Element component) {
+        return field.getClass().getName().startsWith("org.eclipse.")
+                && !AnnotationReader.of(field, KafkaField.class).isPresent()
+                && AnnotationReader.of(component, KafkaField.class).isPresent();
     }
 
     /** Returns whether a record declares its canonical constructor. A class file does not tell, so it may. */
@@ -52,10 +60,18 @@ final class RecordElements {
         try {
             // The Eclipse compiler reports every origin as explicit, so only its own model can tell.
             Object binding = constructor.getClass().getField("_binding").get(constructor);
-            return Boolean.FALSE.equals(
-                    binding.getClass().getMethod("isImplicit").invoke(binding));
+            return !isImplicit(binding);
         } catch (ReflectiveOperationException notEclipse) {
             return elements.getOrigin(constructor) == Elements.Origin.EXPLICIT;
+        }
+    }
+
+    private static boolean isImplicit(Object eclipseBinding) throws ReflectiveOperationException {
+        try {
+            return Boolean.TRUE.equals(
+                    eclipseBinding.getClass().getMethod("isImplicit").invoke(eclipseBinding));
+        } catch (NoSuchMethodException recentVersion) {
+            return eclipseBinding.getClass().getSimpleName().equals("SyntheticMethodBinding");
         }
     }
 
