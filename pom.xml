@@ -56,7 +56,7 @@
     <avro.version>1.12.2</avro.version>
     <compile-testing.version>0.24.0</compile-testing.version>
     <!-- Runs on Java 17, as the tests do. -->
-    <ecj.version>3.40.0</ecj.version>
+    <ecj.version>3.47.0</ecj.version>
     <flink.version>2.2.1</flink.version>
     <flink-connector-kafka.version>5.0.0-2.2</flink-connector-kafka.version>
     <!-- The version that the connector has. Its exactly-once sink calls internals that kafka.version lacks. -->
@@ -80,6 +80,8 @@
     <!-- What src/it/upgrade checks the tables of Kafka facts against. A Kafka upgrade changes these two, not kafka.version. -->
     <newest-catalog>wirecord-catalog</newest-catalog>
     <newest-kafka.version>4.4.0</newest-kafka.version>
+    <!-- It still has source positions for the components of a record. -->
+    <older-ecj.version>3.40.0</older-ecj.version>
     <!-- The last version before 4.0 dropped what brokers older than 2.1 speak. -->
     <older-kafka.version>3.9.1</older-kafka.version>
     <parquet.version>1.17.1</parquet.version>

@@ -80,10 +80,29 @@
           <proc>none</proc>
         </configuration>
       </plugin>
-      <!-- For ExistingBuildersTest. On the test class path, every test compilation would discover this processor. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- For OtherCompilersTest, which has the newest version on its class path. -->
+          <execution>
+            <id>older-ecj</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.eclipse.jdt</groupId>
+                  <artifactId>ecj</artifactId>
+                  <version>${older-ecj.version}</version>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <destFileName>older-ecj.jar</destFileName>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <!-- For ExistingBuildersTest. On the test class path, every test compilation would discover this processor. -->
           <execution>
             <id>record-builder</id>
             <phase>generate-test-resources</phase>

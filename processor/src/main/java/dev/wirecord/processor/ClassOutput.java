@@ -9,9 +9,11 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import javax.annotation.processing.Filer;
 import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.tools.StandardLocation;
@@ -80,6 +82,20 @@ final class ClassOutput {
         return folder.map(path -> path.resolve(name.replace('.', '/') + ".class"))
                 .filter(Files::exists)
                 .isPresent();
+    }
+
+    /** Returns the providers that the last compilation has listed in the service file. */
+    List<String> providers() {
+        Optional<Path> file = folder.map(path -> path.resolve(SERVICE)).filter(Files::exists);
+        try {
+            return file.isEmpty()
+                    ? List.of()
+                    : Files.readAllLines(file.get()).stream()
+                            .filter(SourceVersion::isName)
+                            .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns whether the type is on the class path, and neither compiled now nor left here by an earlier compilation. */

@@ -1,21 +1,13 @@
 package dev.wirecord.processor;
 
-import com.palantir.javapoet.ClassName;
 import dev.wirecord.processor.check.ResponseVersionsCheck;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
-import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.Reporter;
-import dev.wirecord.processor.diagnostic.SourceAnchor;
-import dev.wirecord.processor.emit.ProviderEmitter;
-import dev.wirecord.processor.model.MessageModel;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.RoundEnvironment;
@@ -46,13 +38,15 @@ public final class ProviderProcessor extends AbstractProcessor {
     private final Set<String> messages = new TreeSet<>();
     private final Set<String> listed = new TreeSet<>();
     private final Set<String> provided = new TreeSet<>();
-    private final List<ClassName> providers = new ArrayList<>();
     private final CompiledTypes compiled = new CompiledTypes();
     private final Reporter reporter = new Reporter(compiled::hasPartOf);
     private ClassOutput output;
     private MessageIndex index;
     private LockSession lock;
     private ExportSession export;
+    private ProviderWriter providers;
+    private Element root;
+    private WorkspaceSession workspace;
 
     /** For the compiler, which makes the instance itself. */
     public ProviderProcessor() {}
@@ -60,8 +54,12 @@ public final class ProviderProcessor extends AbstractProcessor {
     @Override
     public Set<String> getSupportedAnnotationTypes() {
         // When it closes, it claims what it supports, which must not include the annotations of others.
-        return isClosing()
-                ? OtherProcessors.SHARED_ANNOTATIONS
+        if (isClosing()) {
+            return OtherProcessors.SHARED_ANNOTATIONS;
+        }
+        // The provider shows the errors of the other processors there, also those of a package with schemas.
+        return EclipseWorkspace.builds(processingEnv)
+                ? Set.of("*")
                 : StaleCodecs.supportedAnnotations(processingEnv, MessageAnnotations.RECORD_ANNOTATIONS);
     }
 
@@ -77,6 +75,17 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     @Override
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
+        if (EclipseWorkspace.builds(processingEnv)) {
+            WorkspaceSession session = workspace == null ? new WorkspaceSession(processingEnv) : workspace;
+            workspace = round.processingOver() ? null : session;
+            session.process(round);
+        } else {
+            processRound(round);
+        }
+        return isClosing() && !OtherProcessors.exist();
+    }
+
+    private void processRound(RoundEnvironment round) {
         compiled.add(round);
         int before = messages.size();
         if (lock == null) {
@@ -85,6 +94,8 @@ public final class ProviderProcessor extends AbstractProcessor {
             messages.addAll(StaleCodecs.find(processingEnv, compiled, output));
             lock = new LockSession(processingEnv, compiled, reporter);
             export = new ExportSession(processingEnv, compiled, reporter);
+            providers = new ProviderWriter(processingEnv, compiled, output, reporter);
+            root = round.getRootElements().stream().findFirst().orElse(null);
         }
         lock.add(round);
         export.add(round);
@@ -98,18 +109,15 @@ public final class ProviderProcessor extends AbstractProcessor {
         // written in the round after that is still compiled by javac, in the last it is not. A message that comes later
         // yet gets a provider beside the first.
         boolean isSettled = messages.size() == before && messages.size() > listed.size();
-        if (isSettled && reporter.isClean() && !round.processingOver()) {
+        if (round.processingOver()) {
+            finish(round.errorRaised());
+        } else if (isSettled && reporter.isClean()) {
             List<ListedMessage> found = readMessages();
             if (found.stream().noneMatch(ListedMessage::isPending)) {
                 writeProvider(found.stream().filter(ListedMessage::isComplete).toList());
                 listed.addAll(messages);
             }
         }
-        if (round.processingOver()) {
-            finish(round.errorRaised());
-            export.finish(round.errorRaised());
-        }
-        return isClosing() && !OtherProcessors.exist();
     }
 
     /** Whether users name the processors with {@code -processor}, as they could before there was a ClosingProcessor. */
@@ -127,9 +135,7 @@ public final class ProviderProcessor extends AbstractProcessor {
     /** Lists those of the messages that no provider has. */
     private void writeProvider(List<ListedMessage> complete) {
         Diagnostics diagnostics = new Diagnostics();
-        DistinctKeys.check(complete, diagnostics);
-        ResponseVersionsCheck.check(
-                complete.stream().map(ListedMessage::declaration).toList(), diagnostics);
+        checkTogether(complete, diagnostics);
         List<ListedMessage> earlier = earlier(complete);
         lock.check(complete, earlier, output, diagnostics);
         export.check(complete, earlier, output, diagnostics);
@@ -140,15 +146,17 @@ public final class ProviderProcessor extends AbstractProcessor {
         if (added.isEmpty() || !reporter.isClean()) {
             return;
         }
-        List<ListedMessage> all = providers.isEmpty() ? sorted(added, earlier) : added;
-        List<MessageModel> models = all.stream().map(ListedMessage::model).toList();
-        Element[] origins = all.stream().map(ListedMessage::type).toArray(Element[]::new);
-        providerName(all.get(0), added.get(0)).ifPresent(provider -> {
-            new SourceWriter(processingEnv, ProviderProcessor.class, reporter)
-                    .write(provider, ProviderEmitter.emit(provider, models), origins);
-            providers.add(provider);
+        List<ListedMessage> all = providers.written().isEmpty() ? sorted(added, earlier) : added;
+        if (providers.write(all, added.get(0).type())) {
             all.forEach(message -> provided.add(message.type().toString()));
-        });
+        }
+    }
+
+    /** Runs the checks that compare messages with each other. */
+    static void checkTogether(List<ListedMessage> complete, Diagnostics diagnostics) {
+        DistinctKeys.check(complete, diagnostics);
+        ResponseVersionsCheck.check(
+                complete.stream().map(ListedMessage::declaration).toList(), diagnostics);
     }
 
     /** Returns the messages that are in the folder and not in this compilation, unless their API key has moved. */
@@ -178,65 +186,24 @@ public final class ProviderProcessor extends AbstractProcessor {
             }
         }
         lock.finish(isBroken);
-        if (!providers.isEmpty()) {
+        if (!providers.written().isEmpty()) {
             List<TypeElement> types =
                     provided.stream().map(elements()::getTypeElement).toList();
-            String lines = providers.stream()
-                    .map(provider -> provider.reflectionName() + "\n")
-                    .collect(Collectors.joining());
-            output.write(ClassOutput.SERVICE, lines, types.toArray(Element[]::new));
+            providers.writeService(types);
             index.write(types);
             // Not before: looking at a module's services makes javac resolve them, and the provider must exist.
-            requireProvides(types.get(0));
+            providers.requireProvides(types.get(0));
+        } else if (!Reporter.eclipseErrors(processingEnv.getMessager())
+                .withoutPosition()
+                .isEmpty()) {
+            providers.writeFailed(
+                    messages.stream().map(elements()::getTypeElement).toList(), root);
         }
+        export.finish(isBroken);
     }
 
     private void print(Diagnostics diagnostics) {
         reporter.print(diagnostics, processingEnv.getMessager());
-    }
-
-    private Optional<ClassName> providerName(ListedMessage first, ListedMessage compiledHere) {
-        String named = processingEnv.getOptions().get(PROVIDER_OPTION);
-        ClassName standard = standardName(first.model().body().generatedName("CodecProvider"));
-        if (named == null || !providers.isEmpty() || output.isElsewhere(named, compiled)) {
-            return Optional.of(standard);
-        }
-        Diagnostics diagnostics = new Diagnostics();
-        if (SourceVersion.isName(named)) {
-            int dot = named.lastIndexOf('.');
-            ClassName provider = ClassName.get(dot < 0 ? "" : named.substring(0, dot), named.substring(dot + 1));
-            // A message without a package is the first by name, and no class in a package can refer to it.
-            if (dot < 0 || !standard.packageName().isEmpty()) {
-                return Optional.of(provider);
-            }
-            diagnostics.report(
-                    SourceAnchor.at(first.type()),
-                    Problem.PROVIDER_PACKAGE,
-                    first.type().getSimpleName(),
-                    named,
-                    provider.simpleName());
-        } else {
-            diagnostics.report(
-                    SourceAnchor.at(compiledHere.type()), Problem.PROVIDER_NAME, named, standard.canonicalName());
-        }
-        print(diagnostics);
-        return Optional.empty();
-    }
-
-    /** The name, or a longer one where a message has it. */
-    private ClassName standardName(ClassName name) {
-        TypeElement taken = elements().getTypeElement(name.canonicalName());
-        boolean isMessage = taken != null && MessageAnnotations.isMessage(taken);
-        return isMessage ? standardName(name.peerClass(name.simpleName() + "CodecProvider")) : name;
-    }
-
-    /** A module has to name its provider; the module that tests are patched into is that of the main sources. */
-    private void requireProvides(TypeElement message) {
-        if (!output.isOfTests()) {
-            Diagnostics diagnostics = new Diagnostics();
-            providers.forEach(provider -> ModuleServices.check(elements().getModuleOf(message), provider, diagnostics));
-            print(diagnostics);
-        }
     }
 
     private Elements elements() {

@@ -46,12 +46,25 @@ final class SourceWriter {
 
     /** Writes a class of that name, made from the given elements. */
     void write(ClassName name, TypeSpec.Builder type, Element... origins) {
+        write(name, type, origins[0], origins);
+    }
+
+    /**
+     * Writes a class that an IDE keeps when sources are deleted.
+     *
+     * @param context decides the module and nullness of the class, and gets its errors
+     */
+    void writeWithoutOrigins(ClassName name, TypeSpec.Builder type, Element context) {
+        write(name, type, context, new Element[0]);
+    }
+
+    private void write(ClassName name, TypeSpec.Builder type, Element context, Element[] origins) {
         Elements elements = environment.getElementUtils();
-        if (Nullness.isMarked(origins[0])) {
+        if (Nullness.isMarked(context)) {
             type.addAnnotation(ClassName.bestGuess(Nullness.NULL_MARKED));
         }
         // A module that does not read java.compiler does not see the annotation.
-        if (elements.getTypeElement(elements.getModuleOf(origins[0]), GENERATED) != null) {
+        if (elements.getTypeElement(elements.getModuleOf(context), GENERATED) != null) {
             type.addAnnotation(AnnotationSpec.builder(ClassName.bestGuess(GENERATED))
                     .addMember("value", "$S", processor.getName())
                     .build());
@@ -61,23 +74,34 @@ final class SourceWriter {
                 .indent("    ")
                 .build()
                 .toString();
-        TypeScope scope = new TypeScope(elements, origins[0], name.packageName(), printed);
+        TypeScope scope = new TypeScope(elements, context, name.packageName(), printed);
         ObscuredNames repaired = new ObscuredNames(built, withoutRedundantImports(printed, scope), scope);
         ObscuredNames.Conflict conflict = repaired.conflict().orElse(null);
         if (conflict != null) {
-            report(origins[0], Problem.NAME_OBSCURED, conflict.reference(), conflict.obscuredBy());
+            report(context, Problem.NAME_OBSCURED, conflict.reference(), conflict.obscuredBy());
             return;
         }
-        try (Writer source = environment
-                .getFiler()
-                .createSourceFile(name.canonicalName(), origins)
-                .openWriter()) {
-            String text = LineSigns.restore(repaired.source());
-            source.write(AsciiSource.of(SURROGATE_THEN_BACKSLASH.matcher(text).replaceAll("$1\\\\134")));
+        String text = LineSigns.restore(repaired.source());
+        try {
+            writeFile(
+                    name.canonicalName(),
+                    AsciiSource.of(SURROGATE_THEN_BACKSLASH.matcher(text).replaceAll("$1\\\\134")),
+                    origins);
         } catch (FilerException e) {
-            report(origins[0], Problem.GENERATED_NAME_TAKEN, name.simpleName(), origins[0].getSimpleName());
+            report(context, Problem.GENERATED_NAME_TAKEN, name.simpleName(), context.getSimpleName());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private void writeFile(String name, String text, Element[] origins) throws IOException {
+        if (EclipseWorkspace.builds(environment)) {
+            EclipseWorkspace.write(environment.getFiler(), name, text, origins);
+            return;
+        }
+        try (Writer source =
+                environment.getFiler().createSourceFile(name, origins).openWriter()) {
+            source.write(text);
         }
     }
 

@@ -1,31 +1,67 @@
 package dev.wirecord.processor.diagnostic;
 
+import java.lang.reflect.Method;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
-import javax.lang.model.util.ElementFilter;
+import javax.lang.model.element.TypeElement;
+import javax.tools.Diagnostic.Kind;
 
 /**
- * Eclipse's compiler gives no place at all, not even a file, to what is reported on a record, on an annotation of a
- * record, or on a constant of an enum: its messager knows the kinds of element that there were before records. The
- * constructor of the record has a place, the record's name, and so has the enum around its constant. To a package it gives
- * none, and nothing is near.
+ * Finds source positions that Eclipse's compiler can report. It has none for a package, a record, an enum constant or an element
+ * from a class file. Since ecj 3.42, it has none for a record's components and implicit members either.
  */
 final class EclipsePlaces {
 
+    private static final String MESSAGER = "org.eclipse.jdt.internal.compiler.apt.dispatch.BaseMessagerImpl";
+
     private EclipsePlaces() {}
 
-    /** The place itself, unless it is one that Eclipse's compiler has not. */
-    static SourceAnchor nearest(SourceAnchor anchor, boolean isEclipse) {
-        if (!isEclipse) {
-            return anchor;
+    /** Returns the anchor if it has a position, or else the nearest element of its source file that has one. */
+    static Optional<SourceAnchor> nearest(SourceAnchor anchor) {
+        if (hasPosition(anchor.element())) {
+            return Optional.of(anchor);
         }
-        Element element = anchor.element();
-        if (element.getKind() == ElementKind.RECORD) {
-            return ElementFilter.constructorsIn(element.getEnclosedElements()).stream()
-                    .findFirst()
-                    .map(SourceAnchor::at)
-                    .orElse(anchor);
+        return Stream.iterate(anchor.element(), EclipsePlaces::isInType, Element::getEnclosingElement)
+                .flatMap(EclipsePlaces::withMembers)
+                .filter(EclipsePlaces::hasPosition)
+                .findFirst()
+                .map(SourceAnchor::at);
+    }
+
+    private static boolean isInType(Element element) {
+        return element != null && element.getKind() != ElementKind.PACKAGE && element.getKind() != ElementKind.MODULE;
+    }
+
+    /** Lists an element, then its constructors, which have its name, and then its other members. */
+    private static Stream<Element> withMembers(Element element) {
+        Stream<? extends Element> members =
+                element instanceof TypeElement ? element.getEnclosedElements().stream() : Stream.empty();
+        return Stream.concat(
+                Stream.of(element),
+                members.sorted(Comparator.comparing(member -> member.getKind() != ElementKind.CONSTRUCTOR)));
+    }
+
+    /** Lets the compiler create a problem without reporting it, because no public API tells whether it would have a file. */
+    private static boolean hasPosition(Element element) {
+        try {
+            Method create = Class.forName(MESSAGER, false, element.getClass().getClassLoader())
+                    .getMethod(
+                            "createProblem",
+                            Kind.class,
+                            CharSequence.class,
+                            Element.class,
+                            AnnotationMirror.class,
+                            AnnotationValue.class);
+            Object problem = create.invoke(null, Kind.ERROR, "", element, null, null);
+            return problem.getClass().getMethod("getOriginatingFileName").invoke(problem) != null;
+        } catch (ReflectiveOperationException e) {
+            // The error then appears in the provider, and at worst twice.
+            return false;
         }
-        return element.getKind() == ElementKind.ENUM_CONSTANT ? SourceAnchor.at(element.getEnclosingElement()) : anchor;
     }
 }

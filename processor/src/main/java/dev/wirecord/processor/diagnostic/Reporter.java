@@ -1,15 +1,22 @@
 package dev.wirecord.processor.diagnostic;
 
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import javax.annotation.processing.Messager;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.QualifiedNameable;
 import javax.lang.model.element.TypeElement;
 import javax.tools.Diagnostic.Kind;
 
 /** Hands problems to the compiler. A record that occurs in several messages is wrong once, however often it is checked. */
 public final class Reporter {
+
+    private static final Map<Messager, EclipseErrors> ECLIPSE_ERRORS = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final Set<Diagnostics.Found> printed = new HashSet<>();
 
@@ -34,11 +41,26 @@ public final class Reporter {
         for (Diagnostics.Found one : diagnostics.found()) {
             boolean isForeign = !isOurs.test(one.anchor().element());
             if ((one.isEssential() || !isForeign) && printed.add(one)) {
-                SourceAnchor anchor = EclipsePlaces.nearest(one.anchor(), isEclipse);
+                SourceAnchor anchor = one.anchor();
                 String text = isForeign ? named(one) : one.text();
+                if (isEclipse) {
+                    Optional<SourceAnchor> nearest = EclipsePlaces.nearest(anchor);
+                    if (!nearest.equals(Optional.of(anchor))) {
+                        text = withElement(one);
+                    }
+                    if (one.kind() == Kind.ERROR) {
+                        eclipseErrors(messager).add(withElement(one), nearest.isPresent());
+                    }
+                    anchor = nearest.orElse(anchor);
+                }
                 messager.printMessage(one.kind(), text, anchor.element(), anchor.annotation(), anchor.value());
             }
         }
+    }
+
+    /** Returns the errors that all reporters have printed through a messager; none unless it is Eclipse's. */
+    public static EclipseErrors eclipseErrors(Messager messager) {
+        return ECLIPSE_ERRORS.computeIfAbsent(messager, key -> new EclipseErrors());
     }
 
     /** Returns whether no error has been printed. */
@@ -52,8 +74,23 @@ public final class Reporter {
         while (!(record instanceof TypeElement)) {
             record = record.getEnclosingElement();
         }
+        return withPrefix(one, record.toString());
+    }
+
+    /** Returns the text with the name of its element, for an error that appears somewhere else. */
+    private static String withElement(Diagnostics.Found one) {
+        return withPrefix(one, qualifiedName(one.anchor().element()));
+    }
+
+    private static String qualifiedName(Element element) {
+        return element instanceof QualifiedNameable named
+                ? named.getQualifiedName().toString()
+                : qualifiedName(element.getEnclosingElement()) + "." + element.getSimpleName();
+    }
+
+    private static String withPrefix(Diagnostics.Found one, String prefix) {
         String id = "] ";
         int end = one.text().indexOf(id) + id.length();
-        return one.text().substring(0, end) + record + ": " + one.text().substring(end);
+        return one.text().substring(0, end) + prefix + ": " + one.text().substring(end);
     }
 }

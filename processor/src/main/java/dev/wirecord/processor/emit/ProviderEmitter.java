@@ -47,6 +47,55 @@ public final class ProviderEmitter {
                 : type;
     }
 
+    /**
+     * Creates a provider that fails with the errors of its compilation, for a compiler that writes classes despite them.
+     *
+     * @param hidden the errors that the compiler does not show. Each becomes a syntax error, which quotes the whole literal
+     * @param messages the messages to depend on, so that an IDE runs the processor again when one is deleted
+     */
+    public static TypeSpec.Builder emitFailed(
+            ClassName provider, List<String> errors, List<String> hidden, List<ClassName> messages) {
+        CodeBlock.Builder failure = CodeBlock.builder();
+        messages.forEach(message -> failure.addStatement("$T.class.getName()", message));
+        failure.addStatement(
+                "throw new $T($S)",
+                IllegalStateException.class,
+                oneLine("Wirecord found compile errors: " + errors.get(0)));
+        TypeSpec.Builder type = TypeSpec.classBuilder(provider)
+                .addJavadoc(
+                        "Shows errors in other files. Correct them there, and save a Java file to replace this one.\n")
+                .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
+                .addSuperinterface(RuntimeNames.CODEC_PROVIDER)
+                .addMethod(MethodSpec.constructorBuilder()
+                        .addModifiers(Modifier.PUBLIC)
+                        .addCode(failure.build())
+                        .build())
+                .addMethod(override("entries", ENTRIES)
+                        .addStatement("return $T.of()", List.class)
+                        .build())
+                .addMethod(override("codec", ANY_CODEC)
+                        .addParameter(TypeName.INT, "index")
+                        .addStatement("throw new $T(index)", IndexOutOfBoundsException.class)
+                        .build());
+        for (int i = 0; i < hidden.size(); i++) {
+            type.addMethod(MethodSpec.methodBuilder("error" + (i + 1))
+                    .addCode("assert false $S;\n", oneLine(hidden.get(i)))
+                    .build());
+        }
+        return type;
+    }
+
+    /** Creates the empty class that replaces a provider whose name is no longer used. */
+    public static TypeSpec.Builder emitObsolete(ClassName provider) {
+        return TypeSpec.classBuilder(provider)
+                .addJavadoc("An obsolete provider, which the next full build deletes.\n")
+                .addModifiers(Modifier.FINAL);
+    }
+
+    private static String oneLine(String text) {
+        return LineSigns.hide(text.replaceAll("\\s*\\R\\s*", " "));
+    }
+
     private static CodeBlock entries(List<MessageModel> messages) {
         String scope = scope(messages);
         List<CodeBlock> lines = messages.stream()

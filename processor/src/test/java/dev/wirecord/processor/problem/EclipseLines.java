@@ -8,13 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where Eclipse's compiler differs from javac, all of it:
+ * Where ecj 3.40 differs from javac, all of it:
  *
  * <ul>
  *   <li>Of the columns nothing is asked. It counts them otherwise.
  *   <li>What javac reports on an annotation of a record, it reports on the line with the record's name.
  *   <li>What javac reports on a constant of an enum, it reports on the line with the enum's name.
  *   <li>What javac reports on the annotation of a package, it reports without a file. The text says which file is meant.
+ *   <li>A text that appears somewhere else than under javac starts with the name of its element.
  *   <li>In a named module it does not run processors as the language model asks: depending on hash codes, it finds the
  *       module's annotations or calls them no annotations, and never gives what is generated the types of the module. So
  *       problems of modules are not asked of it.
@@ -98,6 +99,6 @@ record EclipseLines(ProblemFolder folder) {
     }
 
     private static String line(String file, int line, String text) {
-        return file + ":" + line + " " + text;
+        return file + ":" + line + " " + text.replaceFirst("^(\\w+ \\[\\w+] )[\\p{L}\\w.$]+: ", "$1");
     }
 }

@@ -6,22 +6,29 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.wirecord.processor.fixture.OtherJdk;
+import dev.wirecord.support.Page;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
- * Other compilers say the same of the {@code problems}: a later javac at the same line and column, Eclipse's at the
- * lines that {@link EclipseLines} knows.
+ * Other compilers say the same of the {@code problems}: a later javac at the same line and column, ecj 3.40 at the
+ * lines that {@link EclipseLines} knows, and the newest ecj in some file.
  */
 @Tag("slow")
 class OtherCompilersTest {
@@ -55,16 +62,47 @@ class OtherCompilersTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> eclipse() {
+    Stream<DynamicTest> olderEclipse() throws Exception {
+        URL jar = Path.of("target/older-ecj.jar").toUri().toURL();
+        URLClassLoader loader = new URLClassLoader(new URL[] {jar}, ClassLoader.getPlatformClassLoader());
+        var compiler = loader.loadClass(EclipseCompiler.class.getName())
+                .asSubclass(JavaCompiler.class)
+                .getConstructor();
+        StandardJavaFileManager files = compiler.newInstance().getStandardFileManager(null, Locale.ROOT, UTF_8);
+        return eclipseTests(lines -> assertEquals(
+                String.join("\n", lines.expected()),
+                String.join("\n", lines.ours(lines.folder().given(compiler.newInstance(), files)))));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> newestEclipse() {
+        return eclipseTests(lines -> {
+            List<String> given = lines.folder().given(new EclipseCompiler(), ECLIPSE_FILES);
+
+            assertEquals(texts(lines.expected()), texts(lines.ours(given)));
+            // Without a message, the batch compiler does not run ProviderProcessor. The project "ide" tests that case.
+            if (lines.folder().inputs().stream().anyMatch(file -> file.endsWith("package-info.java"))) {
+                return;
+            }
+            // An IDE hides an error without a file, so the provider must quote each of them.
+            assertEquals(
+                    ids("\\(no-file\\).* ERROR \\[(\\w+)]", given),
+                    ids("\\w*CodecProvider.java.* ERROR Syntax error on token \"\"\\[(\\w+)]", given));
+        });
+    }
+
+    private static Stream<DynamicTest> eclipseTests(ThrowingConsumer<EclipseLines> test) {
         return ProblemFolder.all()
                 .map(EclipseLines::new)
                 .filter(EclipseLines::isComparable)
-                .map(lines -> dynamicTest(
-                        lines.folder().id(),
-                        () -> assertEquals(
-                                String.join("\n", lines.expected()),
-                                String.join(
-                                        "\n",
-                                        lines.ours(lines.folder().given(new EclipseCompiler(), ECLIPSE_FILES))))));
+                .map(lines -> dynamicTest(lines.folder().id(), () -> test.accept(lines)));
+    }
+
+    private static List<String> texts(List<String> lines) {
+        return lines.stream().map(line -> line.split(" ", 2)[1]).sorted().toList();
+    }
+
+    private static Set<String> ids(String regex, List<String> lines) {
+        return Set.copyOf(Page.matches("(?m)^" + regex, String.join("\n", lines)));
     }
 }

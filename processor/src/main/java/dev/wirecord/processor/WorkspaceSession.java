@@ -1,0 +1,102 @@
+package dev.wirecord.processor;
+
+import dev.wirecord.processor.declaration.MessageAnnotations;
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.EclipseErrors;
+import dev.wirecord.processor.diagnostic.Reporter;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Does the work of {@link ProviderProcessor} for one compilation in an {@link EclipseWorkspace}. It checks all messages in the output
+ * directory, so that an error in one outlasts the compilation of another, and writes the provider last, when all errors are known.
+ */
+final class WorkspaceSession {
+
+    private final ProcessingEnvironment environment;
+    private final CompiledTypes compiled = new CompiledTypes();
+    private final Reporter reporter = new Reporter(compiled::hasPartOf);
+    private final Set<String> messages = new TreeSet<>();
+    private @Nullable Element root;
+
+    WorkspaceSession(ProcessingEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /** Collects the messages of a round, and writes the provider after the last one. */
+    void process(RoundEnvironment round) {
+        compiled.add(round);
+        MessageAnnotations.ALL.forEach(annotation ->
+                round.getElementsAnnotatedWith(annotation).forEach(type -> messages.add(type.toString())));
+        if (root == null) {
+            root = round.getRootElements().stream().findFirst().orElse(null);
+        }
+        if (round.processingOver() && root != null) {
+            EclipseErrors errors = Reporter.eclipseErrors(environment.getMessager());
+            EclipseWorkspace.repeatEarlierRounds(environment.getFiler());
+            finish(root, errors);
+            errors.clear();
+        }
+    }
+
+    private void finish(Element root, EclipseErrors errors) {
+        ClassOutput output = new ClassOutput(environment, WorkspaceSession.class);
+        MessageIndex index = new MessageIndex(environment, output);
+        ProviderWriter providers = new ProviderWriter(environment, compiled, output, reporter);
+        index.others(compiled).forEach(type -> messages.add(type.toString()));
+        if (messages.isEmpty() && errors.all().isEmpty() && providers.previous().isEmpty()) {
+            return;
+        }
+        List<TypeElement> types = messages.stream()
+                .map(environment.getElementUtils()::getTypeElement)
+                .filter(Objects::nonNull)
+                .toList();
+        List<ListedMessage> complete = check(types, output, errors);
+        if (errors.all().isEmpty() && !complete.isEmpty()) {
+            providers.write(complete, types.get(0));
+            providers.requireProvides(types.get(0));
+        }
+        if (!errors.all().isEmpty() && providers.written().isEmpty()) {
+            providers.writeFailed(types, root);
+        }
+        providers.emptyObsolete(root);
+        providers.writeService(types);
+        index.write(types);
+    }
+
+    /** Reports the errors of all messages, and returns those that have a codec or need none. */
+    private List<ListedMessage> check(List<TypeElement> types, ClassOutput output, EclipseErrors errors) {
+        List<ListedMessage> found = types.stream()
+                .map(type -> ListedMessage.read(environment, compiled, type))
+                .toList();
+        Diagnostics diagnostics = new Diagnostics();
+        for (ListedMessage message : found) {
+            // CodecProcessor has reported the errors of the messages that are compiled now.
+            if (!message.isComplete() && !message.isPending() && !compiled.has(message.type())) {
+                MessagePipeline pipeline = new MessagePipeline(environment, compiled);
+                pipeline.run(message.type());
+                diagnostics.addErrors(pipeline.diagnostics());
+            }
+        }
+        List<ListedMessage> complete =
+                found.stream().filter(ListedMessage::isComplete).toList();
+        LockSession lock = new LockSession(environment, compiled, reporter);
+        ExportSession export = new ExportSession(environment, compiled, reporter);
+        ProviderProcessor.checkTogether(complete, diagnostics);
+        lock.check(complete, List.of(), output, diagnostics);
+        export.check(complete, List.of(), output, diagnostics);
+        reporter.print(diagnostics, environment.getMessager());
+        // The builder's errorRaised() is always false.
+        boolean isBroken = complete.size() < found.size() || !errors.all().isEmpty();
+        lock.finish(isBroken);
+        export.finish(isBroken);
+        return complete;
+    }
+}
