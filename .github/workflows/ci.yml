@@ -10,7 +10,7 @@ permissions:
 
 jobs:
   test:
-    # The image has Maven, Chrome and chromedriver.
+    # The image has Maven, Miniconda, Chrome and chromedriver.
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -27,4 +27,7 @@ jobs:
             25
             17
           cache: maven
-      - run: OTHER_JDK="$JAVA_HOME_25_X64" .ci/run
+      - name: Install the Eclipse JDT language server
+        run: |
+          "$CONDA/bin/conda" create --quiet --yes --prefix "$RUNNER_TEMP/jdtls" --no-deps --override-channels --channel conda-forge jdtls=1.57.0
+      - run: OTHER_JDK="$JAVA_HOME_25_X64" JDTLS_HOME="$RUNNER_TEMP/jdtls/libexec/jdtls" .ci/run
