@@ -33,7 +33,13 @@ final class OrphanedLockCheck {
                     .orElse(null);
         }
         if (round.processingOver() && !round.errorRaised() && !hasMessages && firstType != null) {
-            new Reporter().print(check(environment, SourceAnchor.at(firstType)), environment.getMessager());
+            Reporter reporter = new Reporter();
+            SourceAnchor anchor = SourceAnchor.at(firstType);
+            InternalErrors.guard(
+                    environment,
+                    reporter,
+                    firstType,
+                    () -> reporter.print(check(environment, anchor), environment.getMessager()));
         }
     }
 

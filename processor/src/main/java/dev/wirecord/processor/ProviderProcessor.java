@@ -80,9 +80,24 @@ public final class ProviderProcessor extends AbstractProcessor {
             workspace = round.processingOver() ? null : session;
             session.process(round);
         } else {
-            processRound(round);
+            processGuarded(round);
         }
         return isClosing() && !OtherProcessors.exist();
+    }
+
+    /** Reports an unexpected exception at the first message, or else at the first type. */
+    private void processGuarded(RoundEnvironment round) {
+        if (root == null) {
+            root = round.getRootElements().stream().findFirst().orElse(null);
+        }
+        Element anchor = messages.isEmpty()
+                ? root
+                : elements().getTypeElement(messages.iterator().next());
+        if (anchor == null) {
+            processRound(round);
+        } else {
+            InternalErrors.guard(processingEnv, reporter, anchor, () -> processRound(round));
+        }
     }
 
     private void processRound(RoundEnvironment round) {
@@ -95,7 +110,6 @@ public final class ProviderProcessor extends AbstractProcessor {
             lock = new LockSession(processingEnv, compiled, reporter);
             export = new ExportSession(processingEnv, compiled, reporter);
             providers = new ProviderWriter(processingEnv, compiled, output, reporter);
-            root = round.getRootElements().stream().findFirst().orElse(null);
         }
         lock.add(round);
         export.add(round);

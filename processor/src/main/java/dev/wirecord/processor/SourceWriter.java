@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import javax.annotation.processing.FilerException;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 
 /**
@@ -88,10 +89,23 @@ final class SourceWriter {
                     AsciiSource.of(SURROGATE_THEN_BACKSLASH.matcher(text).replaceAll("$1\\\\134")),
                     origins);
         } catch (FilerException e) {
-            report(context, Problem.GENERATED_NAME_TAKEN, name.simpleName(), context.getSimpleName());
+            report(
+                    context,
+                    Problem.GENERATED_NAME_TAKEN,
+                    name.simpleName(),
+                    context.getSimpleName(),
+                    takenNameAdvice(name));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private String takenNameAdvice(ClassName name) {
+        TypeElement existing = environment.getElementUtils().getTypeElement(name.canonicalName());
+        return existing != null && existing.getAnnotation(WirecordGenerated.class) != null
+                ? "Wirecord has generated it, so clean the build, as with `mvn clean`. If the error remains, two types"
+                        + " lead to that name; rename one of them"
+                : "Rename one of the two";
     }
 
     private void writeFile(String name, String text, Element[] origins) throws IOException {

@@ -38,10 +38,11 @@ final class WorkspaceSession {
         if (root == null) {
             root = round.getRootElements().stream().findFirst().orElse(null);
         }
-        if (round.processingOver() && root != null) {
+        Element anchor = root;
+        if (round.processingOver() && anchor != null) {
             EclipseErrors errors = Reporter.eclipseErrors(environment.getMessager());
             EclipseWorkspace.repeatEarlierRounds(environment.getFiler());
-            finish(root, errors);
+            InternalErrors.guard(environment, reporter, anchor, () -> finish(anchor, errors));
             errors.clear();
         }
     }

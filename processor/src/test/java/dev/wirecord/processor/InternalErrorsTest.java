@@ -37,6 +37,7 @@ class InternalErrorsTest {
         "getDocComment,    shop.Order",
         "createSourceFile, shop.OrderCodec",
         "createSourceFile, shop.OrderBuilder",
+        "createSourceFile, shop.OrderCodecProvider",
     })
     void anInjectedFaultIsReportedAtTheMessage(String method, String argument) {
         JavaFileObject order = message("shop.Order", "int id");

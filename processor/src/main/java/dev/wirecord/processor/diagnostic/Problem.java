@@ -19,8 +19,7 @@ public enum Problem implements ProblemType {
             "A record can have at most %s fields, where a long or double counts as two, but %s has %s. Move unreleased"
                     + " fields into another record; moving released fields can change the wire format."),
     GENERATED_NAME_TAKEN(
-            "The processor must generate the class %s for %s, but a class with that name already exists. Rename one of"
-                    + " the two."),
+            "The processor must generate the class %s for %s, but a class with that name already exists. %s."),
     MISSING_TYPE("%s gets no codec, because %s is not on the class path, but is needed by %s. Add its jar as a direct"
             + " dependency. The likely cause is that another module has it with a scope that hides it, such as"
             + " Gradle's `implementation` or Maven's `provided`."),
@@ -110,8 +109,8 @@ public enum Problem implements ProblemType {
                     + " without them or its versions are unreleased; otherwise declare it as a plain ByteBuffer."),
     TAGGED_NULLABILITY(
             "%s must be nullable in all of its tagged versions or in none. Keep the released nullability, and add a"
-                + " field with a new tag if it must change. Write `nullable = \"%s\"` only if that changes no released"
-                + " version."),
+                    + " field with a new tag if it must change. Write `nullable = \"%s\"` only if that changes no released"
+                    + " version."),
 
     PRIMITIVE_NULLABLE("%s is %s, which cannot be null. Remove `nullable`.%s"),
     NULLABLE_NEVER(
@@ -144,8 +143,8 @@ public enum Problem implements ProblemType {
 
     SCHEMA_CLASSES_STALE(
             "The records of package %s cannot be imported again, because javac has already loaded their old class"
-                + " files, and would mix the two. Clean the build, as with `mvn clean`. If a jar on the class path has"
-                + " these classes, remove it or rename the package."),
+                    + " files, and would mix the two. Clean the build, as with `mvn clean`. If a jar on the class path has"
+                    + " these classes, remove it or rename the package."),
     SCHEMA_FOLDER_UNNAMED(
             "No schema directory is configured. Pass the processor option `-Awirecord.schemas=<directory>`."),
     SCHEMA_FOLDER_MISSING("The schema directory %s does not exist. Create it, or correct its path."),
@@ -170,8 +169,8 @@ public enum Problem implements ProblemType {
                     + " later directories replace earlier ones with @KafkaSchemas(replace = true)."),
     SCHEMA_KEY_TAKEN(
             "API key %s is already used by the %s %s of package %s, but a module can have only one codec for it."
-                + " Exclude one of the files with @KafkaSchemas(exclude = ...), or put the packages into two modules"
-                + " and combine them with CodecRegistry.of(...).with(...)."),
+                    + " Exclude one of the files with @KafkaSchemas(exclude = ...), or put the packages into two modules"
+                    + " and combine them with CodecRegistry.of(...).with(...)."),
     SCHEMA_STRUCT_TWICE("The struct %s is defined twice. Define it once, in commonStructs."),
     SCHEMA_FIELDS("`fields` applies only to a struct, but the type is %s. Remove `fields`."),
     SCHEMA_ZERO_COPY("`zeroCopy` applies only to bytes, but the type is %s. Remove it.");

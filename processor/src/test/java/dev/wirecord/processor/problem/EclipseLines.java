@@ -40,7 +40,9 @@ record EclipseLines(ProblemFolder folder) {
 
     /** Whether it can be asked for the problem. */
     boolean isComparable() {
-        return !Files.exists(folder.path().resolve("module-info.java"));
+        // SchemaClassesStale reports a bug of javac.
+        return !Files.exists(folder.path().resolve("module-info.java"))
+                && !folder.id().equals("SchemaClassesStale");
     }
 
     /** What it says of ours, without columns. */
