@@ -116,6 +116,7 @@ class ManualTest {
     void theRequestOfTheReadmeIsExplained() {
         String line = Page.readme()
                 .text()
+                .replace("java -jar explorer/target/wirecord.jar ", COMMAND)
                 .lines()
                 .filter(each -> each.startsWith("wirecord explain "))
                 .findFirst()

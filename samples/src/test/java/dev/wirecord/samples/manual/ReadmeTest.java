@@ -1,6 +1,7 @@
 package dev.wirecord.samples.manual;
 
 import static dev.wirecord.support.Page.withoutWhitespace;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,10 +30,20 @@ class ReadmeTest {
 
     @Test
     void readmeShowsTheOrderSample() {
+        List<String> shown = README.blocks("java");
+
         assertEquals(
-                withoutWhitespace(
-                        region(ORDERS.resolve("PlaceOrderRequest.java")) + region(ORDERS.resolve("OrderSample.java"))),
-                withoutWhitespace(String.join("", README.blocks("java").subList(0, 2))));
+                withoutWhitespace(withImports(ORDERS.resolve("PlaceOrderRequest.java"))),
+                withoutWhitespace(shown.get(0)));
+        assertEquals(
+                withoutWhitespace(withImports(ORDERS.resolve("OrderSample.java"))), withoutWhitespace(shown.get(1)));
+    }
+
+    private static String withImports(Path source) {
+        return JavaSource.read(source).imports().stream()
+                        .map(name -> "import " + name + ";")
+                        .collect(joining())
+                + region(source);
     }
 
     @Test

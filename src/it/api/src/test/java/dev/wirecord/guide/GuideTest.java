@@ -92,10 +92,18 @@ class GuideTest {
     void theReadmeShowsTheEventOfTheGuide() {
         String guide =
                 Page.withoutWhitespace(blocks.stream().map(Page.Block::code).collect(joining()));
+        String imports = Page.read("guide/04-store-events.md").text();
         List<String> shown = Page.readme().section("Store events").blocks("java");
 
         assertEquals(2, shown.size());
-        shown.forEach(code -> assertTrue(guide.contains(Page.withoutWhitespace(code)), code));
+        for (String code : shown) {
+            String body = code.replaceAll("(?m)^import .*", "");
+            assertTrue(guide.contains(Page.withoutWhitespace(body)), code);
+            for (String line : Page.matches("(import [\\w.]+;)", imports)) {
+                String type = line.replaceAll(".*\\.|;", "");
+                assertEquals(Page.matches("(\\b" + type + "\\b)", body).isEmpty(), !code.contains(line), line);
+            }
+        }
     }
 
     private String execute(String command) throws Exception {
