@@ -131,9 +131,7 @@ final class ExportSession {
                     file,
                     message.type().toString(),
                     SchemaPrinter.print(MissingValues.addTo(
-                            message.model().schema(),
-                            message.declaration(),
-                            JavacEnvironment.initializers(environment))))) {
+                            message.model(), message.declaration(), JavacEnvironment.initializers(environment))))) {
                 diagnostics.report(anchor, ExportProblem.EXPORT_OVERWRITE, file, path);
             }
         }

@@ -32,7 +32,7 @@ class ArchitectureTest {
         "conversion,  conversation logical schema type",
         "model,       schema processor.conversion",
         "emit,        annotation logical schema codec conversation processor.conversion processor.model",
-        "copy,        annotation logical schema schemafile processor.declaration processor.check processor.schemas"
+        "copy,        annotation logical schema schemafile processor.model processor.declaration processor.check processor.schemas"
                 + " processor.diagnostic",
         "lock,        logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "diagnostic,  ''",

@@ -8,6 +8,7 @@ import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.MessageSchema;
@@ -43,7 +44,8 @@ public final class MissingValues {
 
     /** Returns the schema to export for a message. */
     public static MessageSchema addTo(
-            MessageSchema schema, MessageDeclaration message, Function<FieldDeclaration, Initializer> initializers) {
+            MessageModel model, MessageDeclaration message, Function<FieldDeclaration, Initializer> initializers) {
+        MessageSchema schema = model.schema();
         if (!message.isByName()) {
             return schema;
         }
@@ -51,16 +53,8 @@ public final class MissingValues {
         collect(message.body(), schema.body(), initializers, values);
         List<String> attributes = new ArrayList<>(MessageAbout.attributes(schema.about()));
         values.forEach((field, value) -> attributes.add(ATTRIBUTE + field + ":" + value));
-        return new MessageSchema(
-                schema.name(),
-                schema.type(),
-                schema.apiKey(),
-                schema.versions(),
-                schema.flexible(),
-                schema.listeners(),
-                schema.latestVersionUnstable(),
-                schema.body(),
-                MessageAbout.withAttributes(schema.about(), attributes));
+        return model.withAbout(MessageAbout.withAttributes(schema.about(), attributes))
+                .schema();
     }
 
     private static void collect(
