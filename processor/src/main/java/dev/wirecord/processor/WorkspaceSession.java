@@ -43,7 +43,7 @@ final class WorkspaceSession {
             EclipseErrors errors = Reporter.eclipseErrors(environment.getMessager());
             EclipseWorkspace.repeatEarlierRounds(environment.getFiler());
             InternalErrors.guard(environment, reporter, anchor, () -> finish(anchor, errors));
-            errors.clear();
+            errors.endCompilation();
         }
     }
 
@@ -79,8 +79,9 @@ final class WorkspaceSession {
                 .toList();
         Diagnostics diagnostics = new Diagnostics();
         for (ListedMessage message : found) {
-            // CodecProcessor has reported the errors of the messages that are compiled now.
-            if (!message.isComplete() && !message.isPending() && !compiled.has(message.type())) {
+            // CodecProcessor reports the errors of a compiled message, but only once in a build that compiles it twice.
+            boolean isReported = compiled.has(message.type()) && !errors.all().isEmpty();
+            if (!message.isComplete() && !message.isPending() && !isReported) {
                 MessagePipeline pipeline = new MessagePipeline(environment, compiled);
                 pipeline.run(message.type());
                 diagnostics.addErrors(pipeline.diagnostics());

@@ -41,7 +41,7 @@ public final class AnnotationReader {
 
     /** The annotation of that class on the element; every value is absent when it is not there. */
     public static AnnotationReader of(Element element, Class<?> annotation) {
-        for (AnnotationMirror mirror : element.getAnnotationMirrors()) {
+        for (AnnotationMirror mirror : RecordElements.annotations(element)) {
             TypeElement type = (TypeElement) mirror.getAnnotationType().asElement();
             if (type.getQualifiedName().contentEquals(annotation.getName())) {
                 return new AnnotationReader(element, mirror);

@@ -1,9 +1,10 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
-import dev.wirecord.annotation.KafkaField;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
@@ -31,17 +32,26 @@ final class RecordElements {
                 Objects.requireNonNull(component.getEnclosingElement()).getEnclosedElements())) {
             if (field.getKind() == ElementKind.FIELD
                     && field.getSimpleName().contentEquals(component.getSimpleName())) {
-                return hasLostAnnotation(field, component) ? component : field;
+                return field;
             }
         }
         return component;
     }
 
-    /** Detects a bug of recent ecj versions: the first annotation with an enum value in a compilation does not reach the field. */
-    private static boolean hasLostAnnotation(Element field, Element component) {
-        return field.getClass().getName().startsWith("org.eclipse.")
-                && !AnnotationReader.of(field, KafkaField.class).isPresent()
-                && AnnotationReader.of(component, KafkaField.class).isPresent();
+    /**
+     * Returns the annotations of an element, and under ecj also those of a field's component. In recent versions, the first
+     * annotation with an enum value in a compilation does not reach the field.
+     */
+    static List<AnnotationMirror> annotations(Element element) {
+        List<AnnotationMirror> annotations = new ArrayList<>(element.getAnnotationMirrors());
+        if (element.getKind() == ElementKind.FIELD
+                && element.getClass().getName().startsWith("org.eclipse.")
+                && element.getEnclosingElement() instanceof TypeElement owner) {
+            components(owner).stream()
+                    .filter(component -> component.getSimpleName().contentEquals(element.getSimpleName()))
+                    .forEach(component -> annotations.addAll(component.getAnnotationMirrors()));
+        }
+        return annotations;
     }
 
     /** Returns whether a record declares its canonical constructor. A class file does not tell, so it may. */

@@ -12,19 +12,23 @@ public final class EclipseErrors {
 
     private final Set<String> all = new LinkedHashSet<>();
     private final Set<String> withoutPosition = new LinkedHashSet<>();
+    private final Set<String> ofPackages = new LinkedHashSet<>();
 
     EclipseErrors() {}
 
-    void add(String text, boolean hasPosition) {
+    void add(String text, boolean hasPosition, boolean isOfPackage) {
+        if (isOfPackage) {
+            ofPackages.add(text);
+        }
         if (all.add(text) && !hasPosition) {
             withoutPosition.add(text);
         }
     }
 
-    /** Forgets all errors, for a builder that uses the same messager for its next compilation. */
-    public void clear() {
-        all.clear();
-        withoutPosition.clear();
+    /** Forgets the errors that the build's next compilation finds again. It does not import the schemas of a package again. */
+    public void endCompilation() {
+        all.retainAll(ofPackages);
+        withoutPosition.retainAll(ofPackages);
     }
 
     public List<String> all() {

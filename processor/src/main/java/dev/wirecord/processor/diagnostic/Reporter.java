@@ -9,6 +9,7 @@ import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import javax.annotation.processing.Messager;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.QualifiedNameable;
 import javax.lang.model.element.TypeElement;
 import javax.tools.Diagnostic.Kind;
@@ -44,17 +45,27 @@ public final class Reporter {
                 SourceAnchor anchor = one.anchor();
                 String text = isForeign ? named(one) : one.text();
                 if (isEclipse) {
-                    Optional<SourceAnchor> nearest = EclipsePlaces.nearest(anchor);
-                    if (!nearest.equals(Optional.of(anchor))) {
-                        text = withElement(one);
-                    }
-                    if (one.kind() == Kind.ERROR) {
-                        eclipseErrors(messager).add(withElement(one), nearest.isPresent());
-                    }
-                    anchor = nearest.orElse(anchor);
+                    printInEclipse(one, text, messager);
+                } else {
+                    messager.printMessage(one.kind(), text, anchor.element(), anchor.annotation(), anchor.value());
                 }
-                messager.printMessage(one.kind(), text, anchor.element(), anchor.annotation(), anchor.value());
             }
+        }
+    }
+
+    private static void printInEclipse(Diagnostics.Found one, String textInPlace, Messager messager) {
+        Optional<SourceAnchor> nearest = EclipsePlaces.nearest(one.anchor());
+        SourceAnchor anchor = nearest.orElse(one.anchor());
+        String text = nearest.equals(Optional.of(one.anchor())) ? textInPlace : withElement(one);
+        if (one.kind() == Kind.ERROR) {
+            eclipseErrors(messager)
+                    .add(withElement(one), nearest.isPresent(), anchor.element() instanceof PackageElement);
+        }
+        try {
+            messager.printMessage(one.kind(), text, anchor.element(), anchor.annotation(), anchor.value());
+        } catch (NullPointerException e) {
+            // ecj fails to search for the annotation if another one on the element has an empty array.
+            messager.printMessage(one.kind(), text, anchor.element());
         }
     }
 

@@ -44,11 +44,39 @@ class EclipseRebuildTest {
         assertFalse(errors.contains("Rename one of the two"), errors);
     }
 
+    @Test
+    void anErrorAtAnAnnotationSurvivesAnEmptyArrayInAnother() throws IOException {
+        String errors = compileSource(
+                "@SuppressWarnings({}) @dev.wirecord.annotation.KafkaMessage(type = dev.wirecord.annotation.MessageType.DATA, versions = \"0\") class Stock {}",
+                "classes",
+                "");
+
+        assertTrue(errors.contains("Stock.java") && errors.contains("[NotARecord]"), errors);
+        assertFalse(errors.contains("InternalError"), errors);
+    }
+
+    @Test
+    void theFirstAnnotationWithAnEnumValueDecidesTheLayout() throws IOException {
+        String field = "@dev.wirecord.annotation.KafkaField(type = dev.wirecord.annotation.WireType.UINT16) int count";
+
+        assertEquals(
+                "", compileSource("@dev.wirecord.annotation.KafkaEvent record Stock(" + field + ") {}", "classes", ""));
+
+        String lock = Files.readString(directory.resolve("wire.lock"));
+        assertTrue(lock.contains("Count uint16"), lock);
+    }
+
     private String compile(String type, String output, String moreClasses) throws IOException {
+        return compileSource(
+                "@dev.wirecord.annotation.KafkaEvent(byName = true) public record Stock(" + type + " count) {}",
+                output,
+                moreClasses);
+    }
+
+    private String compileSource(String declaration, String output, String moreClasses) throws IOException {
         Path source = Files.writeString(
                 Files.createDirectories(directory.resolve("shop")).resolve("Stock.java"),
-                "package shop; @dev.wirecord.annotation.KafkaEvent(byName = true) public record Stock(" + type
-                        + " count) {}");
+                "package shop; " + declaration);
         String classes = Files.createDirectories(directory.resolve(output)).toString();
         String path = System.getProperty("java.class.path");
         String[] options = {

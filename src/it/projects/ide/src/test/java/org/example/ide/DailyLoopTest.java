@@ -263,6 +263,7 @@ class DailyLoopTest {
         while (true) {
             server.build();
             assertEquals(lock, readLock(), "the IDE must not write the lock");
+            assertFalse(server.errors().toString().contains("[InternalError]"), server.errors()::toString);
             if (isReached.test(server.errors())) {
                 return;
             }
