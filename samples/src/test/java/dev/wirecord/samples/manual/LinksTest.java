@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.support.Page;
 import dev.wirecord.support.Repository;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ class LinksTest {
 
     @Test
     void theIndexListsEveryPage() throws IOException {
-        List<Path> unlisted = markdownFiles(INDEX.getParent());
+        List<Path> unlisted = MarkdownFiles.under(INDEX.getParent());
         assertTrue(unlisted.remove(INDEX));
 
         links(INDEX).forEach(link -> unlisted.remove(target(INDEX, link)));
@@ -32,7 +31,7 @@ class LinksTest {
 
     @Test
     void everyRelativeLinkAndAnchorResolves() throws IOException {
-        List<Path> files = markdownFiles(ROOT);
+        List<Path> files = MarkdownFiles.under(ROOT);
         assertTrue(files.contains(INDEX));
 
         List<String> broken = new ArrayList<>();
@@ -74,21 +73,5 @@ class LinksTest {
 
     private static String prose(Path file) throws IOException {
         return Files.readString(file).replaceAll("(?ms)^ *```.*?^ *```", "");
-    }
-
-    /** Lists the Markdown files of a tree. Skips build output, which other modules may be writing. */
-    private static List<Path> markdownFiles(Path directory) throws IOException {
-        List<Path> found = new ArrayList<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-            for (Path entry : entries) {
-                String name = entry.getFileName().toString();
-                if (name.endsWith(".md")) {
-                    found.add(entry);
-                } else if (Files.isDirectory(entry) && !name.equals("target") && !name.startsWith(".")) {
-                    found.addAll(markdownFiles(entry));
-                }
-            }
-        }
-        return found;
     }
 }
