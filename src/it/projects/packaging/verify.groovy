@@ -33,4 +33,5 @@ def unmerged = output('''
     jar uf target/unmerged.jar -C target/unmerged META-INF
     java -jar target/unmerged.jar
 ''')
-assert unmerged.contains("no codec for a request with API key 12; 1 codec provider was found, org.example.parcels.Codecs. Others may be missing because a dependency is, such as wirecord-catalog for Kafka's own APIs, or because several jars were made one without merging their META-INF/services/dev.wirecord.codec.CodecProvider")
+assert unmerged.contains("no codec for a request with API key 12; 1 codec provider was found, org.example.parcels.Codecs. Check that")
+assert unmerged.contains("a fat jar merges the files META-INF/services/dev.wirecord.codec.CodecProvider")

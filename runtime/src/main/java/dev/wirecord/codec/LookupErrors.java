@@ -21,6 +21,9 @@ final class LookupErrors {
     static RuntimeException duplicate(CodecSlot first, CodecSlot second, String claim) {
         String text = "two codecs for the " + claim + ": those of "
                 + first.entry().recordName() + " and " + second.entry().recordName();
+        if (!first.entry().recordName().equals(second.entry().recordName())) {
+            text += ". Give your message another apiKey; Kafka's own keys are below 100";
+        }
         if (first.providerName().equals(second.providerName())) {
             return new DuplicateCodecException(text);
         }
@@ -37,18 +40,12 @@ final class LookupErrors {
     /** @param found the providers that were looked for and found; null where the program named its codecs */
     static RuntimeException noMessage(MessageType type, int apiKey, List<CodecProvider> found) {
         return new UnknownApiException(
-                "no codec for a " + type.kafkaName() + " with API key " + apiKey + whatMayBeMissing(found));
+                "no codec for a " + type.kafkaName() + " with API key " + apiKey + likelyCauses(found));
     }
 
     static RuntimeException noRecord(Class<?> recordType, List<CodecProvider> found) {
-        // The annotation has CLASS retention, so reflection cannot tell whether it is there.
-        return new UnknownApiException("no codec for " + recordType.getName()
-                + ": check that it is a record annotated with @KafkaMessage or @KafkaEvent"
-                + " and compiled with wirecord-processor"
-                + (found == null
-                        ? ", and that its codec or provider was added to this registry"
-                        : whatMayBeMissing(found))
-                + sealedEventAdvice(recordType));
+        return new UnknownApiException(
+                "no codec for " + recordType.getName() + likelyCauses(found) + sealedEventAdvice(recordType));
     }
 
     private static String sealedEventAdvice(Class<?> recordType) {
@@ -69,29 +66,31 @@ final class LookupErrors {
                 + ": the registry has one for the class of that name that another class loader has loaded");
     }
 
-    /** How many providers there are, and why there may be too few of them. */
-    private static String whatMayBeMissing(List<CodecProvider> found) {
-        if (found == null) {
-            return "";
-        }
+    /** Lists the same causes for every lookup, because none can be ruled out: reflection does not even see the annotations. */
+    private static String likelyCauses(List<CodecProvider> found) {
+        return (found == null ? "" : "; " + describe(found))
+                + ". Check that the message has @KafkaMessage or @KafkaEvent;"
+                + " that wirecord-processor ran, which since JDK 23 needs the processor path;"
+                + " that its jar is a dependency, such as wirecord-catalog for Kafka's own APIs;"
+                + (found == null ? " that a registry from CodecRegistry.of was given its codec or provider;" : "")
+                + " and that a fat jar merges the files " + SERVICE_FILE;
+    }
+
+    private static String describe(List<CodecProvider> found) {
         List<String> names = found.stream()
                 .map(provider -> provider.getClass().getName())
                 .sorted()
                 .toList();
-        String providers = names.isEmpty()
+        return names.isEmpty()
                 ? "no codec provider was found"
                 : names.size() == 1
                         ? "1 codec provider was found, " + names.get(0)
                         : names.size() + " codec providers were found, " + String.join(", ", names);
-        return "; " + providers + (names.isEmpty() ? ". They" : ". Others")
-                + " may be missing because a dependency is, such as wirecord-catalog for Kafka's"
-                + " own APIs, or because several jars were made one without merging their "
-                + SERVICE_FILE;
     }
 
     static RuntimeException notOneNamed(String name, List<CodecSlot> named, List<CodecProvider> found) {
         if (named.isEmpty()) {
-            return new UnknownApiException("no message is named " + name + whatMayBeMissing(found));
+            return new UnknownApiException("no message is named " + name + likelyCauses(found));
         }
         List<String> records =
                 named.stream().map(slot -> slot.entry().recordName()).sorted().toList();

@@ -31,8 +31,15 @@ class CodecRegistryTest {
     private final StubCodec<One> data = StubCodec.data(One.class, "Ping");
     private final CodecRegistry registry = CodecRegistry.of(request, response, data);
 
+    private static final String CAUSES = ". Check that the message has @KafkaMessage or @KafkaEvent;"
+            + " that wirecord-processor ran, which since JDK 23 needs the processor path;"
+            + " that its jar is a dependency, such as wirecord-catalog for Kafka's own APIs;"
+            + " that a registry from CodecRegistry.of was given its codec or provider;"
+            + " and that a fat jar merges the files META-INF/services/dev.wirecord.codec.CodecProvider";
+
     private static void assertUnknown(String reason, Executable lookUp) {
-        assertEquals(reason, assertThrows(UnknownApiException.class, lookUp).getMessage());
+        assertEquals(
+                reason + CAUSES, assertThrows(UnknownApiException.class, lookUp).getMessage());
     }
 
     @Test
@@ -77,12 +84,7 @@ class CodecRegistryTest {
         assertSame(request, registry.codec(PingRequest.class));
         assertSame(response, registry.codec("PingResponse"));
         assertSame(data, registry.codec(One.class));
-        assertUnknown(
-                "no codec for " + Two.class.getName()
-                        + ": check that it is a record annotated with @KafkaMessage or @KafkaEvent"
-                        + " and compiled with wirecord-processor"
-                        + ", and that its codec or provider was added to this registry",
-                () -> registry.codec(Two.class));
+        assertUnknown("no codec for " + Two.class.getName(), () -> registry.codec(Two.class));
         assertUnknown("no message is named pingRequest", () -> registry.codec("pingRequest"));
     }
 
@@ -90,10 +92,10 @@ class CodecRegistryTest {
     void aNameOfTwoMessagesIsAmbiguous() {
         CodecRegistry two = CodecRegistry.of(StubCodec.data(Two.class, "Twin"), StubCodec.data(One.class, "Twin"));
 
-        assertUnknown(
+        assertEquals(
                 "more than one message is named Twin, look it up by its record: [" + One.class.getName() + ", "
                         + Two.class.getName() + "]",
-                () -> two.codec("Twin"));
+                assertThrows(UnknownApiException.class, () -> two.codec("Twin")).getMessage());
     }
 
     @Test
@@ -141,7 +143,7 @@ class CodecRegistryTest {
 
         assertEquals(
                 "two codecs for the request with API key 7: those of " + One.class.getName() + " and "
-                        + Two.class.getName(),
+                        + Two.class.getName() + ". Give your message another apiKey; Kafka's own keys are below 100",
                 assertThrows(DuplicateCodecException.class, () -> CodecRegistry.of(one, two))
                         .getMessage());
     }

@@ -20,6 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ProviderSearchTest {
 
     private static final String SERVICE_FILE = "META-INF/services/dev.wirecord.codec.CodecProvider";
+    private static final String CAUSES = ". Check that the message has @KafkaMessage or @KafkaEvent;"
+            + " that wirecord-processor ran, which since JDK 23 needs the processor path;"
+            + " that its jar is a dependency, such as wirecord-catalog for Kafka's own APIs;"
+            + " and that a fat jar merges the files " + SERVICE_FILE;
 
     private record PokeRequest() {}
 
@@ -108,9 +112,7 @@ class ProviderSearchTest {
             assertEquals(
                     "no codec for a request with API key 3; 2 codec providers were found, "
                             + "dev.wirecord.codec.CodecLoadingTest$PingProvider, "
-                            + "dev.wirecord.codec.ProviderSearchTest$PokeProvider. Others may be missing because a "
-                            + "dependency is, such as wirecord-catalog for Kafka's own APIs, or because several jars "
-                            + "were made one without merging their " + SERVICE_FILE,
+                            + "dev.wirecord.codec.ProviderSearchTest$PokeProvider" + CAUSES,
                     unknown(found));
         }
     }
@@ -118,29 +120,22 @@ class ProviderSearchTest {
     @Test
     void anErrorSaysHowManyProvidersThereAre() throws Exception {
         CodecRegistry nothing = CodecRegistry.load(ClassLoader.getPlatformClassLoader());
-        String why =
-                "may be missing because a dependency is, such as wirecord-catalog for Kafka's own APIs, or because "
-                        + "several jars were made one without merging their " + SERVICE_FILE;
 
-        assertEquals(
-                "no codec for a request with API key 3; no codec provider was found. They " + why, unknown(nothing));
+        assertEquals("no codec for a request with API key 3; no codec provider was found" + CAUSES, unknown(nothing));
         assertEquals(
                 "no codec for a request with API key 3; 1 codec provider was found, "
-                        + "dev.wirecord.codec.CodecLoadingTest$PingProvider. Others " + why,
+                        + "dev.wirecord.codec.CodecLoadingTest$PingProvider" + CAUSES,
                 unknown(CodecRegistry.load().with(StubCodec.data(Void.class, "Other"))));
         assertEquals(
-                "no message is named Poke; no codec provider was found. They " + why,
+                "no message is named Poke; no codec provider was found" + CAUSES,
                 assertThrows(UnknownApiException.class, () -> nothing.codec("Poke"))
                         .getMessage());
         assertEquals(
-                "no codec for " + PingRequest.class.getName()
-                        + ": check that it is a record annotated with @KafkaMessage or @KafkaEvent"
-                        + " and compiled with wirecord-processor"
-                        + "; no codec provider was found. They " + why,
+                "no codec for " + PingRequest.class.getName() + "; no codec provider was found" + CAUSES,
                 assertThrows(UnknownApiException.class, () -> nothing.codec(PingRequest.class))
                         .getMessage());
         assertEquals(
-                "no codec for a response with API key 3; no codec provider was found. They " + why,
+                "no codec for a response with API key 3; no codec provider was found" + CAUSES,
                 assertThrows(UnknownApiException.class, () -> nothing.entry(MessageType.RESPONSE, 3))
                         .getMessage());
     }
