@@ -53,8 +53,9 @@ class SendFailureTest {
             String address = "127.0.0.1:" + silent.getLocalPort();
             assertFails(
                     "Timed out connecting to " + address
-                            + " after 0.2 s. Check the port, or increase --timeout SECONDS.",
-                    Run.of("send", address, "Metadata", "--timeout", "0.2"));
+                            + " after 2 s, waiting for the ApiVersions response on the open TCP connection. Check"
+                            + " the port, or increase --timeout SECONDS.",
+                    Run.of("send", address, "Metadata", "--timeout", "2"));
         }
     }
 

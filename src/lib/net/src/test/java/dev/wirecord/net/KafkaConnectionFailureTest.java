@@ -172,14 +172,19 @@ class KafkaConnectionFailureTest {
     void aBrokerThatNeverGreetsIsGivenUp() throws Exception {
         for (boolean isTls : new boolean[] {false, true}) {
             try (StubBroker stub = StubBroker.start(StubBroker.Peer::waitForEnd)) {
+                // Long enough for the earlier steps on a loaded machine.
                 KafkaConnectionBuilder connection =
-                        KafkaConnection.to(stub.address()).connectTimeout(SHORT);
+                        KafkaConnection.to(stub.address()).connectTimeout(Duration.ofSeconds(2));
                 if (isTls) {
                     connection.tls(SSLContext.getDefault());
                 }
                 UncheckedIOException refusal = assertThrows(UncheckedIOException.class, connection::open);
                 assertInstanceOf(SocketTimeoutException.class, refusal.getCause());
-                assertEquals("Timed out connecting to " + stub.address() + " after 0.3 s.", refusal.getMessage());
+                String step = isTls ? "the TLS handshake" : "the ApiVersions response";
+                assertEquals(
+                        "Timed out connecting to " + stub.address() + " after 2 s, waiting for " + step
+                                + " on the open TCP connection.",
+                        refusal.getMessage());
             }
         }
     }

@@ -82,7 +82,7 @@ public final class ClientHandshake {
                 .clientSoftwareName(SOFTWARE)
                 .clientSoftwareVersion(softwareVersion())
                 .build();
-        return await(sender.call(request, ApiVersionsResponse.class, version));
+        return await("ApiVersions", sender.call(request, ApiVersionsResponse.class, version));
     }
 
     /** Returns a non-empty version, as brokers require. */
@@ -115,6 +115,7 @@ public final class ClientHandshake {
 
     private Session authenticate(ClientAuthenticator client, List<ApiVersionRange> brokerVersions) throws IOException {
         Optional<SaslAuthenticateRequest> request = client.next(await(
+                "SaslHandshake",
                 sender.call(client.handshake(), SaslHandshakeResponse.class, ClientAuthenticator.HANDSHAKE_VERSION)));
         int version = REGISTRY.negotiate(brokerVersions)
                 .find(ApiKeys.SASL_AUTHENTICATE)
@@ -123,16 +124,16 @@ public final class ClientHandshake {
         while (request.isPresent()) {
             long sentAt = System.nanoTime();
             SaslAuthenticateResponse response =
-                    await(sender.call(request.get(), SaslAuthenticateResponse.class, version));
+                    await("SaslAuthenticate", sender.call(request.get(), SaslAuthenticateResponse.class, version));
             session = new Session(sentAt, TimeUnit.MILLISECONDS.toNanos(response.sessionLifetimeMs()));
             request = client.next(response);
         }
         return session;
     }
 
-    private <R> R await(CompletableFuture<R> response) throws IOException {
+    private <R> R await(String api, CompletableFuture<R> response) throws IOException {
         try {
-            return deadline.await(response, broker);
+            return deadline.await(response, broker, "the " + api + " response on the open TCP connection");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException cause) {
                 throw cause;

@@ -29,34 +29,40 @@ public record Deadline(Duration limit, long end) {
         return new Deadline(limit, now + (end - now) / attempts);
     }
 
+    boolean hasTimeLeft() {
+        return end - System.nanoTime() > 0;
+    }
+
     /**
      * Returns the remaining time as a socket timeout, rounded up.
      *
      * @throws SocketTimeoutException if the deadline has passed
      */
-    public int millisLeft(Endpoint broker) throws SocketTimeoutException {
+    public int millisLeft(Endpoint broker, String step) throws SocketTimeoutException {
         long left = end - System.nanoTime();
         if (left <= 0) {
-            throw isOver(broker);
+            throw isOver(broker, step);
         }
         return (int) Math.min(TimeUnit.NANOSECONDS.toMillis(left) + 1, Integer.MAX_VALUE);
     }
 
     /** Waits for a step of connecting, and throws {@link SocketTimeoutException} at the deadline. */
-    public <T> T await(Future<T> step, Endpoint broker) throws InterruptedIOException, ExecutionException {
+    public <T> T await(Future<T> result, Endpoint broker, String step)
+            throws InterruptedIOException, ExecutionException {
         try {
-            return step.get(millisLeft(broker), TimeUnit.MILLISECONDS);
+            return result.get(millisLeft(broker, step), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw isOver(broker);
+            throw isOver(broker, step);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("Interrupted while connecting to " + broker + ".");
         }
     }
 
-    /** Creates the exception for a missed deadline. */
-    public SocketTimeoutException isOver(Endpoint broker) {
-        return new SocketTimeoutException("Timed out connecting to " + broker + " after " + seconds(limit) + ".");
+    /** Creates the exception for a missed deadline. The step is what the client was waiting for, such as "the DNS lookup". */
+    public SocketTimeoutException isOver(Endpoint broker, String step) {
+        return new SocketTimeoutException(
+                "Timed out connecting to " + broker + " after " + seconds(limit) + ", waiting for " + step + ".");
     }
 
     /** Formats a duration of any length, as in {@code 0.3 s}. */

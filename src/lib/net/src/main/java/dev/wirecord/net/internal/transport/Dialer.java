@@ -34,6 +34,9 @@ public final class Dialer {
         T run(Transport transport, Deadline attempt) throws IOException;
     }
 
+    private static final String TCP_STEP = "the TCP connection";
+    private static final String TLS_STEP = "the TLS handshake on the open TCP connection";
+
     private final Endpoint broker;
     private final @Nullable SSLContext tls;
     private final Deadline deadline;
@@ -67,7 +70,7 @@ public final class Dialer {
         thread.setDaemon(true);
         thread.start();
         try {
-            return Stream.of(deadline.await(lookup, broker))
+            return Stream.of(deadline.await(lookup, broker, "the DNS lookup"))
                     .map(address -> new InetSocketAddress(address, broker.port()))
                     .toList();
         } catch (ExecutionException e) {
@@ -93,7 +96,8 @@ public final class Dialer {
                 }
             }
         }
-        if (slow != null) {
+        // Without time left, the attempt would only hide the step that has timed out.
+        if (slow != null && deadline.hasTimeLeft()) {
             try {
                 // It gets the time that the other addresses did not use.
                 return tryOne(slow, deadline, handshake);
@@ -142,10 +146,10 @@ public final class Dialer {
 
     private void connect(Socket socket, InetSocketAddress address, Deadline attempt) throws IOException {
         try {
-            socket.connect(address, attempt.millisLeft(broker));
+            socket.connect(address, attempt.millisLeft(broker, TCP_STEP));
             socket.setTcpNoDelay(true);
         } catch (SocketTimeoutException e) {
-            throw attempt.isOver(broker);
+            throw attempt.isOver(broker, TCP_STEP);
         } catch (IOException e) {
             throw new IOException("Cannot connect to " + broker + ": " + e.getMessage(), e);
         }
@@ -160,7 +164,7 @@ public final class Dialer {
         secured.setSSLParameters(parameters);
         // SO_TIMEOUT restarts with every read, so it would not stop a peer that trickles bytes.
         CompletableFuture<Void> watchdog =
-                new CompletableFuture<Void>().orTimeout(attempt.millisLeft(broker), TimeUnit.MILLISECONDS);
+                new CompletableFuture<Void>().orTimeout(attempt.millisLeft(broker, TLS_STEP), TimeUnit.MILLISECONDS);
         watchdog.exceptionally(timeout -> {
             Transport.close(socket);
             return null;
@@ -168,10 +172,10 @@ public final class Dialer {
         try {
             secured.startHandshake();
         } catch (IOException e) {
-            throw watchdog.complete(null) ? tlsFailure(e) : attempt.isOver(broker);
+            throw watchdog.complete(null) ? tlsFailure(e) : attempt.isOver(broker, TLS_STEP);
         }
         if (!watchdog.complete(null)) {
-            throw attempt.isOver(broker);
+            throw attempt.isOver(broker, TLS_STEP);
         }
         return secured;
     }

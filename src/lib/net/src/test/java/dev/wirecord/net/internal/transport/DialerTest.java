@@ -64,7 +64,7 @@ class DialerTest {
         dialer(WAIT_MS).tryAll(List.of(address(listen()), refusing()), (transport, attempt) -> {
             attempts.add(transport);
             if (attempts.size() == 1) {
-                throw attempt.isOver(BROKER);
+                throw attempt.isOver(BROKER, "the test");
             }
             return transport;
         });
@@ -100,7 +100,7 @@ class DialerTest {
     @Test
     void longTimeoutsDoNotOverflow() throws Exception {
         Duration longest = Duration.ofSeconds(Long.MAX_VALUE);
-        assertEquals(Integer.MAX_VALUE, Deadline.in(longest).share(2).millisLeft(BROKER));
+        assertEquals(Integer.MAX_VALUE, Deadline.in(longest).share(2).millisLeft(BROKER, "the test"));
         assertEquals(Long.MAX_VALUE + " s", Deadline.seconds(longest));
     }
 
