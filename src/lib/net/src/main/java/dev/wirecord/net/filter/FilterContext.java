@@ -19,7 +19,8 @@ public interface FilterContext extends RequestContext {
 
     /**
      * Rejects the whole request. Return the stage from the filter, general or typed: earlier filters and the client then get
-     * the {@linkplain ErrorResponses error response}. The connection closes if no response can carry the error.
+     * the {@linkplain ErrorResponses error response}. If no response can carry the error, the connection closes, and a
+     * warning is logged.
      *
      * <p>A Fetch or ShareFetch request that continues a session may have no partition for the error. Its session is reset
      * instead; reject the full request that follows too. That response is delayed like an empty one, by 100 to 500 ms.
@@ -74,6 +75,8 @@ public interface FilterContext extends RequestContext {
      * <p>The chain still holds back the batches behind an idempotent producer's first one in a partition, and closes the
      * connection if a batch would overtake one that has failed. It cannot recall the requests that the handler already has. Like
      * a broker, the handler must therefore check sequence numbers, and fail the later batches of a partition if a commit fails.
+     * Only idempotent producers keep their order after a failed commit. Another producer's later batches may be stored already
+     * when it retries the failed one.
      *
      * @throws IllegalStateException if the caller is not a handler of {@link Filter#serve}
      */

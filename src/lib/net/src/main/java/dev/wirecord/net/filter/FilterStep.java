@@ -101,7 +101,20 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
         if (!isOwn && Fetches.isFetch(request) && !Fetches.isIncremental(request)) {
             call.backOff();
         }
-        return request.error(error, message);
+        Response response = request.error(error, message);
+        if (response.isDisconnect() && request.expectsResponse()) {
+            connection
+                    .codecs()
+                    .log()
+                    .log(
+                            Level.WARNING,
+                            "unrejectable " + request.apiKey(),
+                            () -> "Closed the connection instead of rejecting " + request + " with " + error
+                                    + ", because its response cannot carry the error"
+                                    + (request.isCustom() ? "; add a KafkaError component to the response record" : ""),
+                            null);
+        }
+        return response;
     }
 
     /** Calls user code, and turns whatever it throws into a failed stage. */
