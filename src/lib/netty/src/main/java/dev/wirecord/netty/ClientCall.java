@@ -1,5 +1,6 @@
 package dev.wirecord.netty;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.error.KafkaCodecException;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientCall {
 
     private final ByteBuf frame;
+    private final int apiKey;
     private final InFlightLimits.Usage usage;
     private final long startNanos = System.nanoTime();
     private final List<ByteBuf> responses = new ArrayList<>(1);
@@ -36,12 +38,16 @@ final class ClientCall {
         this.frame = frame;
         // The filter chain rejects a frame that is too short.
         boolean hasApiKey = frame.readableBytes() >= Integer.BYTES + Short.BYTES;
-        int apiKey = hasApiKey ? frame.getShort(frame.readerIndex() + Integer.BYTES) : -1;
+        this.apiKey = hasApiKey ? frame.getShort(frame.readerIndex() + Integer.BYTES) : -1;
         this.usage = new InFlightLimits.Usage(apiKey, frame.readableBytes());
     }
 
     InFlightLimits.Usage usage() {
         return usage;
+    }
+
+    boolean isProduce() {
+        return apiKey == ApiKeys.PRODUCE;
     }
 
     ByteBuffer frame() {

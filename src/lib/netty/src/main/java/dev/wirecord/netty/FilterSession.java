@@ -8,6 +8,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -53,6 +55,9 @@ final class FilterSession {
     private boolean previousForwarded = true;
     private boolean inputEnded;
     private boolean closed;
+
+    /** Whether a producer may still be sending, and has to close its side first. */
+    private boolean awaitsProducer;
 
     /** Whether a read or write is under way, so that Netty's own channelReadComplete or flush will follow. */
     private boolean batching;
@@ -115,12 +120,18 @@ final class FilterSession {
 
     /** Finishes the requests that have been read, and then closes. */
     void endInput() {
-        tasks.submit(this::beginClose);
+        tasks.submit(() -> {
+            stopAwaitingProducer();
+            beginClose();
+        });
     }
 
     /** Forwards nothing more, writes the responses that the filters already have, and then closes. */
     void closeGracefully() {
-        tasks.submit(this::endUpstream);
+        tasks.submit(() -> {
+            stopAwaitingProducer();
+            endUpstream();
+        });
     }
 
     void channelInactive() {
@@ -200,9 +211,36 @@ final class FilterSession {
         }
         if (drained) {
             endCalls();
-            ChannelFuture written = lastWrite == null ? ctx.newSucceededFuture() : lastWrite;
-            written.addListener(future -> closeNow());
+            afterLastWrite(awaitsProducer ? this::halfClose : this::closeNow);
         }
+    }
+
+    private void afterLastWrite(Runnable action) {
+        ChannelFuture written = lastWrite == null ? ctx.newSucceededFuture() : lastWrite;
+        written.addListener(future -> action.run());
+    }
+
+    /**
+     * Closes only the output. A closed socket would reset the connection at the next request, the producer would lose the responses
+     * that it has not read yet, and without idempotence its retries would duplicate those batches.
+     */
+    private void halfClose() {
+        if (!(ctx.channel() instanceof DuplexChannel duplex)) {
+            closeNow();
+            return;
+        }
+        SslHandler tls = ctx.pipeline().get(SslHandler.class);
+        ChannelFuture notified = tls == null ? ctx.newSucceededFuture() : tls.closeOutbound();
+        notified.addListener(future -> {
+            var unused = duplex.shutdownOutput();
+        });
+    }
+
+    private void stopAwaitingProducer() {
+        if (awaitsProducer && closed) {
+            afterLastWrite(this::closeNow);
+        }
+        awaitsProducer = false;
     }
 
     /** Runs {@link #advance} after the tasks that are queued, even if there are none. */
@@ -254,6 +292,7 @@ final class FilterSession {
             limits.dropFilters(call.usage());
         }
         if (response.closesConnection()) {
+            awaitsProducer |= !inputEnded && call.isProduce();
             discardInput();
         }
     }

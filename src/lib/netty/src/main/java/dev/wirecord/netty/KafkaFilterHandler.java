@@ -47,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Closing.</b> When the client closes its side or an earlier handler fails, the requests that have been read are
  * finished and the channel is then closed; this handler enables {@link ChannelOption#ALLOW_HALF_CLOSURE} for that. {@code
  * close()} forwards nothing more, but first sends the responses that were written before it. Either waits at most 30 seconds.
+ * If a Produce request ends the connection, the handler closes its output, and within the same limit waits for the client to
+ * close, so that the producer gets its earlier responses.
  *
  * <p>Filters are called on the handler's executor, normally the event loop, and their stages of {@code next.send} and {@code
  * context.send} complete there. They may send and complete on any thread. They see the client certificate that an {@link

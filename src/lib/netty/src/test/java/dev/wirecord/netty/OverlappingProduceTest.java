@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
@@ -22,6 +23,7 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.FilterContext;
 import dev.wirecord.record.RecordBatchBuilder;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -154,6 +156,31 @@ class OverlappingProduceTest extends KafkaApiFixture {
                 }
             }
         }
+    }
+
+    /** A producer that gets a reset drops its unread responses, and sends their batches again. */
+    @Test
+    void aProducerThatIsStillSendingGetsNoReset() throws Exception {
+        CompletableFuture<Channel> accepted = new CompletableFuture<>();
+        InetSocketAddress server = listen(channel -> {
+            accepted.complete(channel);
+            channel.pipeline()
+                    .addLast(
+                            new KafkaFrameDecoder(),
+                            KafkaFilterHandler.builder(FilterChain.of(store)).build());
+        });
+        try (Socket client = connect(server)) {
+            failSecondAndThirdBatch(client, KafkaError.KAFKA_STORAGE_ERROR);
+            produce(client, PRODUCER, 3);
+            assertEquals(-1, client.getInputStream().read());
+
+            // More than the sockets can buffer, so a reset would fail a write.
+            for (int sequence = 4; sequence < 1000; sequence++) {
+                produce(client, PRODUCER, sequence);
+            }
+            assertNull(commits.poll());
+        }
+        assertTrue(accepted.join().closeFuture().await(FilterSession.CLOSE_TIMEOUT_SECONDS / 2, SECONDS));
     }
 
     private void failSecondAndThirdBatch(Socket client, KafkaError error) throws Exception {
