@@ -45,9 +45,17 @@ final class Committer {
         CompletableFuture<Void> current = next;
         next = new CompletableFuture<>();
         commitThread.execute(() -> {
-            ends.forEach((log, end) -> sync.accept(log, end.size()));
+            ends.forEach(this::syncOrHalt);
             loop.execute(() -> finish(ends, current));
         });
+    }
+
+    private void syncOrHalt(Log log, Log.End end) {
+        try {
+            sync.accept(log, end.size());
+        } catch (RuntimeException | Error e) {
+            log.halt(e);
+        }
     }
 
     private void finish(Map<Log, Log.End> ends, CompletableFuture<Void> current) {

@@ -35,13 +35,27 @@ final class Group {
     /** The first one is the leader. */
     private final Map<String, Member> members = new LinkedHashMap<>();
 
+    /** The member ids that have been returned with MEMBER_ID_REQUIRED, and the {@link System#nanoTime} at which each expires. */
+    private final Map<String, Long> pendingIds = new HashMap<>();
+
     private State state = State.STABLE;
     private long stateSinceNanos;
     private int generation;
     private String protocolType;
 
+    /** Returns an id for a new member to join with (KIP-394). Without one it could not leave, and each retry would add a member. */
+    JoinGroupResponse assignId(int sessionTimeoutMs) {
+        String id = UUID.randomUUID().toString();
+        pendingIds.put(id, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(sessionTimeoutMs));
+        return JoinGroupResponse.builder()
+                .errorCode(MEMBER_ID_REQUIRED.code())
+                .memberId(id)
+                .build();
+    }
+
     CompletionStage<JoinGroupResponse> join(JoinGroupRequest request) {
-        if (!request.memberId().isEmpty() && !members.containsKey(request.memberId())) {
+        boolean isKnown = pendingIds.remove(request.memberId()) != null || members.containsKey(request.memberId());
+        if (!request.memberId().isEmpty() && !isKnown) {
             return completedFuture(joinError(UNKNOWN_MEMBER_ID));
         }
         String id = request.memberId().isEmpty() ? UUID.randomUUID().toString() : request.memberId();
@@ -146,7 +160,7 @@ final class Group {
 
     KafkaError leave(String memberId) {
         if (!members.containsKey(memberId)) {
-            return UNKNOWN_MEMBER_ID;
+            return pendingIds.remove(memberId) == null ? UNKNOWN_MEMBER_ID : NONE;
         }
         release(members.remove(memberId), UNKNOWN_MEMBER_ID);
         rebalance();
@@ -167,7 +181,8 @@ final class Group {
         if (hasExpired) {
             rebalance();
         }
-        return members.isEmpty();
+        pendingIds.values().removeIf(expiry -> System.nanoTime() - expiry > 0);
+        return members.isEmpty() && pendingIds.isEmpty();
     }
 
     private String leader() {

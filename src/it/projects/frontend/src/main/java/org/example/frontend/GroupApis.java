@@ -14,6 +14,8 @@ import java.util.concurrent.*;
 /** Handles FindCoordinator, and passes the requests of members to their {@link Group}. */
 final class GroupApis {
     private static final byte GROUP_KEY_TYPE = 0;
+    private static final int MIN_SESSION_TIMEOUT_MS = 6_000;
+    private static final int MAX_SESSION_TIMEOUT_MS = 30 * 60_000;
 
     private final Map<String, Group> groups = new HashMap<>();
     private final InetSocketAddress address;
@@ -30,7 +32,9 @@ final class GroupApis {
 
     CompletionStage<FindCoordinatorResponse> findCoordinator(FindCoordinatorRequest request, FilterContext context) {
         if (request.keyType() != GROUP_KEY_TYPE) {
-            return context.reject(KafkaError.INVALID_REQUEST, "transactions and share groups are not supported");
+            // librdkafka retries all but the authorization errors, and the Java client shows the message of this one.
+            return context.reject(
+                    KafkaError.CLUSTER_AUTHORIZATION_FAILED, "transactions and share groups are not supported");
         }
         var response = FindCoordinatorResponse.builder();
         if (context.apiVersion() < 4) {
@@ -45,7 +49,17 @@ final class GroupApis {
     }
 
     CompletionStage<JoinGroupResponse> join(JoinGroupRequest request, FilterContext context) {
-        return group(request.groupId()).join(request);
+        int sessionTimeoutMs = request.sessionTimeoutMs();
+        if (request.groupInstanceId() != null) {
+            // A static member does not leave, so its restart would stop the group until its session expires.
+            return context.reject(KafkaError.UNSUPPORTED_VERSION);
+        } else if (sessionTimeoutMs < MIN_SESSION_TIMEOUT_MS || sessionTimeoutMs > MAX_SESSION_TIMEOUT_MS) {
+            return context.reject(KafkaError.INVALID_SESSION_TIMEOUT);
+        }
+        Group group = group(request.groupId());
+        return request.memberId().isEmpty() && context.apiVersion() >= 4
+                ? CompletableFuture.completedFuture(group.assignId(sessionTimeoutMs))
+                : group.join(request);
     }
 
     CompletionStage<SyncGroupResponse> sync(SyncGroupRequest request, FilterContext context) {

@@ -14,6 +14,7 @@ import java.util.stream.StreamSupport;
 record ListOffsetsApi(Topics topics) {
     private static final long LATEST_TIMESTAMP = -1;
     private static final long EARLIEST_TIMESTAMP = -2;
+    private static final long NO_TIMESTAMP = -1;
 
     ListOffsetsResponse listOffsets(ListOffsetsRequest request) {
         var responses = map(request.topics(), topic -> {
@@ -44,7 +45,8 @@ record ListOffsetsApi(Topics topics) {
 
     private static Optional<Record> firstSince(Log log, long timestamp) {
         return log.entriesFrom(0).stream()
-                .filter(entry -> entry.maxTimestamp() >= timestamp)
+                // Sarama left the max timestamp unset.
+                .filter(entry -> entry.maxTimestamp() >= timestamp || entry.maxTimestamp() == NO_TIMESTAMP)
                 .map(entry -> Records.of(log.read(entry.position(), entry.size()))
                         .iterator()
                         .next())

@@ -7,7 +7,7 @@ import dev.wirecord.record.*;
 import java.io.*;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
+import java.nio.file.*;
 import java.util.*;
 import java.util.function.Consumer;
 
@@ -24,6 +24,7 @@ final class Log implements Closeable {
     record End(long offset, long size) {}
 
     private final Path path;
+    private final boolean isIndexed;
     private final FileChannel file;
     private final NavigableMap<Long, Entry> byLastOffset = new TreeMap<>();
     private End end = new End(0, Long.BYTES);
@@ -31,18 +32,39 @@ final class Log implements Closeable {
 
     /** Opens or creates a log, and passes each of its batches to {@code replay}. */
     Log(Path path, Consumer<RecordBatch> replay) throws IOException {
+        this(path, true, replay);
+    }
+
+    /** Opens or creates a log. Without an index it takes no memory for its batches, and only {@code replay} gets them. */
+    Log(Path path, boolean isIndexed, Consumer<RecordBatch> replay) throws IOException {
         this.path = path;
+        this.isIndexed = isIndexed;
         file = FileChannel.open(path, CREATE, READ, WRITE);
-        // A new file survives a power loss only once its directory has been synced.
-        try (var directory = FileChannel.open(path.toAbsolutePath().getParent())) {
+        try {
             if (file.tryLock() == null) {
                 throw new IOException(path + " is in use by another process");
             }
             recover(replay);
-            directory.force(true);
+            syncDirectory();
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
+        }
+    }
+
+    /** Fails if a log that has been created is gone, because an empty one would reuse its offsets. */
+    static void requireExists(Path path) throws IOException {
+        if (!Files.exists(path)) {
+            throw new IOException(path + " is missing; restore it from a backup");
+        }
+    }
+
+    /** Makes a new file survive a power loss. Windows cannot open a directory, so Kafka skips this there too. */
+    private void syncDirectory() throws IOException {
+        if (!System.getProperty("os.name").startsWith("Windows")) {
+            try (var directory = FileChannel.open(path.toAbsolutePath().getParent())) {
+                directory.force(true);
+            }
         }
     }
 
@@ -89,10 +111,12 @@ final class Log implements Closeable {
     private void index(RecordBatch batch) {
         var entry = new Entry(end.size(), batch.sizeInBytes(), batch.maxTimestamp());
         end = new End(end.offset() + batch.recordCount(), end.size() + entry.size());
-        byLastOffset.put(end.offset() - 1, entry);
+        if (isIndexed) {
+            byLastOffset.put(end.offset() - 1, entry);
+        }
     }
 
-    /** Makes the first {@code size} bytes durable. This is the only method that the commit thread calls. */
+    /** Makes the first {@code size} bytes durable. The commit thread calls only this and {@link #halt}. */
     void force(long size) {
         try {
             file.force(false);
@@ -113,7 +137,7 @@ final class Log implements Closeable {
     }
 
     /** After a failed write or fsync, only recovery can tell what the file has. No later batch may be acknowledged. */
-    private void halt(IOException cause) {
+    void halt(Throwable cause) {
         System.err.println("Stopping, because " + path + " cannot be written: " + cause);
         Runtime.getRuntime().halt(1);
     }

@@ -9,12 +9,14 @@ import dev.wirecord.kafka.CreateTopicsResponse.CreatableTopicResult;
 import dev.wirecord.kafka.MetadataResponse.*;
 import dev.wirecord.net.filter.FilterContext;
 import java.net.InetSocketAddress;
-import java.util.List;
+import java.security.SecureRandom;
+import java.util.*;
 import java.util.concurrent.CompletionStage;
 
 /** Handles Metadata and CreateTopics. */
 record MetadataApis(Topics topics, StateStore state, InetSocketAddress address) {
     private static final List<Integer> REPLICAS = List.of(Broker.NODE_ID);
+    private static final String CLUSTER_ID = "cluster-id";
 
     CompletionStage<MetadataResponse> describe(MetadataRequest request, FilterContext context) {
         // Version 0 has no null, and asks for all topics with an empty list.
@@ -25,9 +27,20 @@ record MetadataApis(Topics topics, StateStore state, InetSocketAddress address) 
         self.host(address.getHostString()).port(address.getPort());
         return state.afterCommit(MetadataResponse.builder()
                 .brokers(List.of(self.build()))
+                .clusterId(clusterId())
                 .controllerId(Broker.NODE_ID) // Admin clients and kafkajs's idempotent producer need one.
                 .topics(map(names, name -> describe(name, request.allowAutoTopicCreation())))
                 .build());
+    }
+
+    /** Returns the stored id, or a new one in Kafka's format: 16 bytes in URL-safe Base64. */
+    private String clusterId() {
+        if (state.get(CLUSTER_ID).isEmpty()) {
+            byte[] id = new byte[16];
+            new SecureRandom().nextBytes(id);
+            state.put(CLUSTER_ID, Base64.getUrlEncoder().withoutPadding().encodeToString(id));
+        }
+        return state.get(CLUSTER_ID).orElseThrow();
     }
 
     private MetadataResponseTopic describe(String name, boolean allowsCreation) {

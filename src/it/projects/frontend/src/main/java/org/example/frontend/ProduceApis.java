@@ -27,6 +27,9 @@ record ProduceApis(Topics topics, StateStore state, Committer committer) {
     }
 
     CompletionStage<ProduceResponse> produce(ProduceRequest request, FilterContext context) {
+        if (request.acks() < -1 || request.acks() > 1) {
+            return context.reject(KafkaError.INVALID_REQUIRED_ACKS);
+        }
         List<Log> logs = new ArrayList<>();
         var response = ProduceResponse.builder().responses(map(request.topicData(), topic -> {
             var results = map(topic.partitionData(), data -> append(topic.name(), data, logs));

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.wirecord.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
+import java.nio.file.*;
 import java.util.*;
 import java.util.concurrent.CompletionStage;
 
-/** A durable map, for topics, committed offsets and the next producer id. It is a log of its changes. */
+/** A durable map, for topics, committed offsets, the cluster id and the next producer id. It is a log of its changes. */
 final class StateStore {
     private final NavigableMap<String, String> values = new TreeMap<>();
     private final Committer committer;
@@ -17,7 +17,16 @@ final class StateStore {
 
     StateStore(Path path, Committer committer) throws IOException {
         this.committer = committer;
-        log = new Log(path, batch -> batch.forEach(record -> values.put(text(record.key()), text(record.value()))));
+        // An empty state would hide all topics, and reuse producer ids.
+        try (var logs = Files.newDirectoryStream(path.toAbsolutePath().getParent(), "*.log")) {
+            if (logs.iterator().hasNext()) {
+                Log.requireExists(path);
+            }
+        }
+        log = new Log(
+                path,
+                /* isIndexed= */ false,
+                batch -> batch.forEach(record -> values.put(text(record.key()), text(record.value()))));
     }
 
     private static String text(ByteBuffer bytes) {

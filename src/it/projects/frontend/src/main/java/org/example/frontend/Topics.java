@@ -26,16 +26,24 @@ final class Topics {
         this.state = state;
         for (var topic : state.withPrefix(KEY).entrySet()) {
             String[] idAndCount = topic.getValue().split(" ");
-            open(topic.getKey().substring(KEY.length()), idAndCount[0], Integer.parseInt(idAndCount[1]));
+            int count = Integer.parseInt(idAndCount[1]);
+            for (int i = 0; i < count; i++) {
+                Log.requireExists(file(idAndCount[0], i));
+            }
+            open(topic.getKey().substring(KEY.length()), idAndCount[0], count);
         }
+    }
+
+    private Path file(String id, int partition) {
+        return directory.resolve(id + "-" + partition + ".log");
     }
 
     private void open(String name, String id, int count) throws IOException {
         List<Partition> partitions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             var producers = new Producers();
-            Path file = directory.resolve(id + "-" + i + ".log");
-            partitions.add(new Partition(new Log(file, batch -> producers.add(batch, batch.baseOffset())), producers));
+            partitions.add(new Partition(
+                    new Log(file(id, i), batch -> producers.add(batch, batch.baseOffset())), producers));
         }
         byName.put(name, partitions);
     }

@@ -106,9 +106,13 @@ class ClientsTest {
                     .all()
                     .get();
             consumer.commitSync(offsets);
+            String clusterId = admin.describeCluster().clusterId().get();
 
             broker.killAndRestart();
 
+            assertEquals(
+                    clusterId,
+                    Uuid.fromString(admin.describeCluster().clusterId().get()).toString());
             assertEquals(5, consumer.partitionsFor("created").size());
             assertEquals(offsets, consumer.committed(offsets.keySet()));
             assertEquals(
@@ -156,6 +160,31 @@ class ClientsTest {
                     .toString();
 
             assertTrue(message.contains("transactions and share groups are not supported"), message);
+        }
+    }
+
+    @Test
+    void staticMembersAndExtremeSessionTimeoutsAreRejected() {
+        assertCannotJoin(UnsupportedVersionException.class, "group.instance.id", "pod-0");
+        assertCannotJoin(InvalidSessionTimeoutException.class, "session.timeout.ms", 5_999);
+        assertCannotJoin(InvalidSessionTimeoutException.class, "session.timeout.ms", 1_800_001);
+    }
+
+    private static void assertCannotJoin(Class<? extends Exception> error, String config, Object value) {
+        try (var consumer = consumer("group.id", "rejected", config, value)) {
+            consumer.subscribe(List.of("joined"));
+            assertThrows(error, () -> consumer.poll(Duration.ofSeconds(TIMEOUT_SECONDS)));
+        }
+    }
+
+    @Test
+    void aNewMemberFirstGetsItsId() {
+        var request = JoinGroupRequest.builder().groupId("new").sessionTimeoutMs(6_000);
+        try (var client = KafkaConnection.open(broker.address())) {
+            var response = client.send(request.build()).join();
+
+            assertEquals(79, response.errorCode(), "MEMBER_ID_REQUIRED");
+            assertNotEquals("", response.memberId());
         }
     }
 

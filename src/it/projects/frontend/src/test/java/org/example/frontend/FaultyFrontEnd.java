@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.*;
  *
  * <ul>
  *   <li>{@code commitMs} delays each fsync, like a slow store;
+ *   <li>{@code failSyncAbove} makes the fsync of a log with more bytes throw;
  *   <li>{@code loseEvery} closes the connection in place of every n-th response to Produce, Fetch and OffsetCommit;
  *   <li>{@code serial} handles a connection's requests one at a time, as without {@code allowNextRequest}.
  * </ul>
@@ -25,10 +26,14 @@ final class FaultyFrontEnd {
     public static void main(String[] args) throws IOException {
         var address = new InetSocketAddress(args[1], Integer.parseInt(args[2]));
         int commitMs = Integer.getInteger("commitMs", 0);
+        long failSyncAbove = Long.getLong("failSyncAbove", Long.MAX_VALUE);
         var broker = new Broker(Path.of(args[0]), address, (log, size) -> {
             new CompletableFuture<>()
                     .completeOnTimeout(null, commitMs, TimeUnit.MILLISECONDS)
                     .join();
+            if (size > failSyncAbove) {
+                throw new IllegalStateException("injected");
+            }
             log.force(size);
         });
         List<Filter> filters = new ArrayList<>();

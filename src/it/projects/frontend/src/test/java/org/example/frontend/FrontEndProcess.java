@@ -32,7 +32,13 @@ final class FrontEndProcess implements AutoCloseable {
                 Files.readString(Path.of("target/classpath")));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of(jvmOptions));
-        command.addAll(List.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-cp", classPath, main.getName()));
+        command.addAll(List.of(
+                "-Xmx128m",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classPath,
+                main.getName()));
         command.addAll(List.of(directory.resolve("data").toString(), HOST, Integer.toString(port)));
         start();
     }
@@ -56,6 +62,10 @@ final class FrontEndProcess implements AutoCloseable {
     void killAndRestart() throws Exception {
         close();
         start();
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
     }
 
     String address() {

@@ -62,6 +62,31 @@ class GroupTest {
     }
 
     @Test
+    void aNewMemberThatRepeatsItsJoinCountsOnceAndCanLeave() {
+        String leader = join("", LONG_MS, LONG_MS, "range").getNow(null).memberId();
+        var required = group.assignId(LONG_MS);
+        assertEquals(MEMBER_ID_REQUIRED.code(), required.errorCode());
+
+        join(required.memberId(), LONG_MS, LONG_MS, "range");
+        join(required.memberId(), LONG_MS, LONG_MS, "range");
+
+        assertEquals(
+                2,
+                join(leader, LONG_MS, LONG_MS, "range").getNow(null).members().size());
+        assertEquals(NONE, group.leave(required.memberId()));
+        assertEquals(NONE, group.leave(group.assignId(LONG_MS).memberId()));
+    }
+
+    @Test
+    void anUnusedMemberIdKeepsTheGroupUntilItExpires() throws Exception {
+        group.assignId(1);
+        FrontEndProcess.await("the expiry", group::expireMembers);
+
+        group.assignId(LONG_MS);
+        assertFalse(group.expireMembers());
+    }
+
+    @Test
     void unknownAndIncompatibleMembersCannotJoin() {
         String member = join("", LONG_MS, LONG_MS, "range").getNow(null).memberId();
 

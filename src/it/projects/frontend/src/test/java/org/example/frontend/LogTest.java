@@ -65,6 +65,16 @@ class LogTest {
     }
 
     @Test
+    void aLogWithoutAnIndexOnlyReplays() throws IOException {
+        List<Long> replayed = new ArrayList<>();
+        try (Log log = new Log(file, false, batch -> replayed.add(batch.baseOffset()))) {
+            assertEquals(List.of(0L, 1L), replayed);
+            assertEquals(2, log.append(BATCH));
+            assertEquals(0, log.entriesFrom(0).size());
+        }
+    }
+
+    @Test
     void onlyCommittedBatchesAreVisible() throws IOException {
         List<Long> replayed = new ArrayList<>();
         try (Log log = new Log(file, batch -> replayed.add(batch.baseOffset()))) {

@@ -10,8 +10,10 @@ import dev.wirecord.kafka.MetadataRequest.MetadataRequestTopic;
 import dev.wirecord.kafka.ProduceRequest.*;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.record.*;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.*;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +76,34 @@ class ProducersTest {
         assertStoredAt(0, batch(7, 0, 0));
     }
 
+    @Test
+    void acksOtherThanAllOneOrZeroAreRejected() {
+        assertEquals(INVALID_REQUIRED_ACKS.code(), produce(0, 2, batch(7, 0, 0)).errorCode());
+        assertStoredAt(0, batch(7, 0, 1));
+    }
+
+    @Test
+    void aSearchByTimeFindsABatchWithoutAMaxTimestamp() {
+        Records built = new RecordBatchBuilder()
+                .append(1000, null, new byte[1])
+                .append(2000, null, new byte[1])
+                .build();
+        ByteBuffer bytes =
+                ByteBuffer.allocate(built.sizeInBytes()).put(built.buffer()).flip();
+        // A batch has its checksum at byte 17, of all bytes from 21, and its max timestamp at 35.
+        var checksum = new CRC32C();
+        checksum.update(bytes.putLong(35, -1).duplicate().position(21));
+        assertStoredAt(0, Records.of(bytes.putInt(17, (int) checksum.getValue())));
+
+        var query = ListOffsetsRequest.ListOffsetsPartition.builder().timestamp(1500);
+        var topic = ListOffsetsRequest.ListOffsetsTopic.builder().name("orders").partitions(List.of(query.build()));
+        try (var client = KafkaConnection.open(broker.address())) {
+            var response = client.send(
+                    ListOffsetsRequest.builder().topics(List.of(topic.build())).build());
+            assertEquals(1, response.join().topics().get(0).partitions().get(0).offset());
+        }
+    }
+
     private long newProducerId() {
         try (var client = KafkaConnection.open(broker.address())) {
             return client.send(InitProducerIdRequest.builder()
@@ -102,9 +132,13 @@ class ProducersTest {
     }
 
     private ProduceResponse.PartitionProduceResponse produce(int partition, Records batch) {
+        return produce(partition, -1, batch);
+    }
+
+    private ProduceResponse.PartitionProduceResponse produce(int partition, int acks, Records batch) {
         var data = PartitionProduceData.builder().index(partition).records(batch);
         var topic = TopicProduceData.builder().name("orders").partitionData(List.of(data.build()));
-        var request = ProduceRequest.builder().acks((short) -1).topicData(List.of(topic.build()));
+        var request = ProduceRequest.builder().acks((short) acks).topicData(List.of(topic.build()));
         // A connection for each, because after an error the filter chain closes it at a later sequence number.
         try (var client = KafkaConnection.open(broker.address())) {
             return client.send(request.build())

@@ -1,0 +1,57 @@
+package org.example.frontend;
+
+import static org.junit.jupiter.api.Assertions.*;
+
+import java.nio.file.*;
+import java.time.Duration;
+import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The front end stops when its storage fails. */
+class FailureTest {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void anExceptionInTheSyncHookStopsTheProcess() throws Exception {
+        try (var broker = new FrontEndProcess(directory, FaultyFrontEnd.class, "-DfailSyncAbove=5000")) {
+            var producer = producer(broker);
+            var sent = producer.send(new ProducerRecord<>("orders", "x".repeat(5000)));
+
+            FrontEndProcess.await("the end of the process", () -> !broker.isAlive());
+
+            assertTrue(broker.output().contains("cannot be written: java.lang.IllegalStateException"), broker.output());
+            assertFalse(sent.isDone());
+            producer.close(Duration.ZERO);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*-1.log", "state.log"})
+    void aMissingLogStopsTheStart(String glob) throws Exception {
+        try (var broker = new FrontEndProcess(directory, Main.class)) {
+            try (var producer = producer(broker)) {
+                producer.send(new ProducerRecord<>("orders", 1, null, "value")).get();
+            }
+            broker.close();
+            Path log;
+            try (var logs = Files.newDirectoryStream(directory.resolve("data"), glob)) {
+                log = logs.iterator().next();
+            }
+            Files.delete(log);
+
+            assertThrows(AssertionError.class, broker::killAndRestart);
+
+            assertTrue(broker.output().contains(log + " is missing; restore it from a backup"), broker.output());
+            assertFalse(Files.exists(log));
+        }
+    }
+
+    private static KafkaProducer<String, String> producer(FrontEndProcess broker) {
+        return new KafkaProducer<>(broker.config(), new StringSerializer(), new StringSerializer());
+    }
+}
