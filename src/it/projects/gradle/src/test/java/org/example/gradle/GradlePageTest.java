@@ -2,6 +2,7 @@ package org.example.gradle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.Page;
@@ -13,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.gradle.api.internal.TaskInternal;
 import org.gradle.api.publish.maven.MavenArtifact;
@@ -125,6 +128,44 @@ class GradlePageTest {
 
         Files.delete(lock);
         assertFalse(task.getOutputs().getUpToDateSpec().isSatisfiedBy(task));
+    }
+
+    @Test
+    void theCiCommandFailsForAnUnrecordedOrRevertedField() throws IOException {
+        Map<String, String> properties = new HashMap<>();
+        for (String option : Page.matches("-P([^\"]+)", PAGE.blocks("sh").get(0))) {
+            properties.put(option.split("=")[0], option.split("=")[1]);
+        }
+        GradleProject developer = project(buildFiles().get(0));
+        GradleProject ci = new GradleProject(folder, home, properties);
+        Path lock = folder.resolve("wire.lock");
+        writeOrder("String id");
+        developer.compile("compileJava");
+        String first = Files.readString(lock);
+
+        Files.writeString(folder.resolve("wire.lock.base"), first);
+        writeOrder("String id, String coupon");
+        assertFails("[LockOutOfDate]", ci);
+        developer.compile("compileJava");
+        Files.writeString(folder.resolve("wire.lock.base"), Files.readString(lock));
+        ci.compile("compileJava");
+
+        writeOrder("String id");
+        Files.writeString(lock, first);
+        developer.compile("compileJava");
+        assertFails("[LockBaseChanged]", ci);
+    }
+
+    private void writeOrder(String components) throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve("src/main/java/shop")).resolve("Order.java"),
+                "package shop; @dev.wirecord.annotation.KafkaEvent(byName = true) record Order(" + components + ") {}");
+    }
+
+    private static void assertFails(String id, GradleProject project) {
+        String errors = assertThrows(AssertionError.class, () -> project.compile("compileJava"))
+                .getMessage();
+        assertTrue(errors.contains(id), errors);
     }
 
     @Test

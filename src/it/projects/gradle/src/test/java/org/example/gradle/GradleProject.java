@@ -43,10 +43,16 @@ final class GradleProject {
 
     /** Reads {@code build.gradle} in that folder. */
     GradleProject(Path folder, Path home) {
+        this(folder, home, Map.of());
+    }
+
+    /** Reads {@code build.gradle} with project properties, which {@code -P} sets on the command line. */
+    GradleProject(Path folder, Path home, Map<String, String> properties) {
         project = ProjectBuilder.builder()
                 .withProjectDir(folder.toFile())
                 .withGradleUserHomeDir(home.toFile())
                 .build();
+        properties.forEach(project.getExtensions().getExtraProperties()::set);
         project.getGradle().getStartParameter().setOffline(true);
         ((ProjectInternal) project).evaluate();
     }
