@@ -88,7 +88,8 @@ final class ExportDirectory {
         }
     }
 
-    private Optional<String> read(String file) throws IOException {
+    /** Returns the text of a file in the directory; empty if it does not exist. */
+    Optional<String> read(String file) throws IOException {
         Path path = directory.resolve(file);
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return Optional.empty();

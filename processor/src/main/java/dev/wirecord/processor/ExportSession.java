@@ -131,7 +131,11 @@ final class ExportSession {
                     file,
                     message.type().toString(),
                     SchemaPrinter.print(MissingValues.addTo(
-                            message.model(), message.declaration(), JavacEnvironment.initializers(environment))))) {
+                            message.model(),
+                            message.declaration(),
+                            JavacEnvironment.initializers(environment),
+                            compiled::has,
+                            directory.read(file).orElse(""))))) {
                 diagnostics.report(anchor, ExportProblem.EXPORT_OVERWRITE, file, path);
             }
         }

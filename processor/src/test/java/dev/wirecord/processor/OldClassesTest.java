@@ -87,6 +87,19 @@ public class OldClassesTest {
         assertTrue(Files.readString(directory.resolve("schemas/Cart.json")).contains("\"Color\""));
     }
 
+    @Test
+    void theExportKeepsTheInitializerOfAClassThatIsNotCompiled() throws IOException {
+        Workspace workspace = new Workspace(directory).withOption("-Awirecord.export=" + directory.resolve("schemas"));
+        JavaFileObject cart = source(
+                "shop.Cart",
+                "@SuppressWarnings(\"wirecord\") @KafkaEvent(byName = true) public record Cart(Line line) {}");
+        assertEquals("", workspace.compile(cart, source("shop.Line", "public class Line { public int count = 1; }")));
+
+        assertEquals("", workspace.compile(cart));
+
+        assertTrue(Files.readString(directory.resolve("schemas/Cart.json")).contains("missing=Line.Count:1"));
+    }
+
     /** The entries of a map are a record inside the codec, which javac 17 cannot compile once it has loaded the old one. */
     @Test
     void aStaleCodecWithANestedRecordCompiles() {

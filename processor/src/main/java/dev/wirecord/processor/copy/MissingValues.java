@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import javax.lang.model.element.Element;
 
 /**
  * What an event by name reads for each number or boolean that is missing from a value. A primitive and its box have the
@@ -42,26 +44,36 @@ public final class MissingValues {
         this.values = values;
     }
 
-    /** Returns the schema to export for a message. */
+    /**
+     * Returns the schema to export for a message.
+     *
+     * @param isSource tests whether an element is compiled now. A class file has no initializers, so its fields keep the
+     *     values that they have in {@code exported}, the text of the last export
+     */
     public static MessageSchema addTo(
-            MessageModel model, MessageDeclaration message, Function<FieldDeclaration, Initializer> initializers) {
+            MessageModel model,
+            MessageDeclaration message,
+            Function<FieldDeclaration, Initializer> initializers,
+            Predicate<Element> isSource,
+            String exported) {
         MessageSchema schema = model.schema();
         if (!message.isByName()) {
             return schema;
         }
         Map<String, String> values = new LinkedHashMap<>();
-        collect(message.body(), schema.body(), initializers, values);
+        parse(exported).collect(message.body(), schema.body(), initializers, isSource, values);
         List<String> attributes = new ArrayList<>(MessageAbout.attributes(schema.about()));
         values.forEach((field, value) -> attributes.add(ATTRIBUTE + field + ":" + value));
         return model.withAbout(MessageAbout.withAttributes(schema.about(), attributes))
                 .schema();
     }
 
-    private static void collect(
+    private void collect(
             StructDeclaration declaration,
             StructSchema struct,
             Function<FieldDeclaration, Initializer> initializers,
-            Map<String, String> values) {
+            Predicate<Element> isSource,
+            Map<String, String> collected) {
         List<FieldDeclaration> declarations = declaration.fields();
         for (int i = 0; i < declarations.size(); i++) {
             FieldDeclaration declared = declarations.get(i);
@@ -69,11 +81,14 @@ public final class MissingValues {
             if (field.hasTag() && !SourceFacts.of(field).isRetired()) {
                 declaration
                         .missingValue(declared, initializers)
+                        .or(() -> of(struct, field)
+                                .filter(earlier ->
+                                        !isSource.test(declared.anchor().element())))
                         .flatMap(text -> normalize(field, text))
-                        .ifPresent(value -> values.put(key(struct, field), value));
+                        .ifPresent(value -> collected.put(key(struct, field), value));
             }
             if (declared.struct() != null) {
-                collect(declared.struct(), field.struct(), initializers, values);
+                collect(declared.struct(), field.struct(), initializers, isSource, collected);
             }
         }
     }
