@@ -67,7 +67,9 @@ enum Slip {
             "copyOf = \"\\0\", ",
             "byName = true, ",
             "missing = 1, "),
-    DROP_ATTRIBUTE(".java", "(?<=[(,] ?)\\w+ = (?:\"[^\"]*\"|[\\w.]+)(?:, |(?=\\)))", ""),
+    // It leaves no trailing comma, on which ecj 3.47 crashes also without any processor.
+    DROP_ATTRIBUTE(
+            ".java", "(?<=\\()\\w+ = (?:\"[^\"]*\"|[\\w.]+)(?:, |(?=\\)))|, \\w+ = (?:\"[^\"]*\"|[\\w.]+)(?=[,)])", ""),
     BREAK_VALUE(
             ".java",
             "(?<=[(,] ?\\w{1,30} = |@\\w{1,30}\\()(?:\"[^\"]*\"|\\{[^}]*}|[\\w.-]+)(?=[,)])",

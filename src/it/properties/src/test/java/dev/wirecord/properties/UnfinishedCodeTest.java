@@ -119,8 +119,7 @@ class UnfinishedCodeTest {
     private static void check(Build build, Checkout checkout, List<Checkout> libraries)
             throws IOException, ClassNotFoundException {
         assertFalse(build.log().contains("[InternalError]"), build.log());
-        // ecj names this class for an exception of a processor. It has its own crashes for some syntax errors.
-        assertFalse(build.log().contains("RoundDispatcher"), build.log());
+        assertFalse(build.log().contains("Internal compiler error"), build.log());
         if (!build.isSuccessful()) {
             assertFalse(build.errors().isEmpty(), "all errors are in generated code:\n" + build.log());
             return;
