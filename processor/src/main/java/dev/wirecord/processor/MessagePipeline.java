@@ -189,8 +189,7 @@ final class MessagePipeline {
                     ClassProblem.CLASS_SHAPE,
                     type.getSimpleName(),
                     "is abstract and not sealed",
-                    "For several event types in one topic, declare it `sealed` and list its subclasses after"
-                            + " `permits`; otherwise move @KafkaEvent to each subclass");
+                    "For several event types in one topic, declare it `sealed` and list its subclasses after `permits`; otherwise move @KafkaEvent to each subclass");
         }
         return DeclarationReader.isConcreteClass(type);
     }

@@ -26,8 +26,7 @@ class ArchitectureTest {
     @ParameterizedTest
     @CsvSource({
         "declaration, annotation logical schema processor.conversion processor.model processor.diagnostic",
-        "check,       annotation logical schema processor.declaration processor.conversion processor.model"
-                + " processor.diagnostic",
+        "check,       annotation logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "schemas,     annotation schema schemafile processor.declaration processor.model processor.diagnostic",
         "conversion,  conversation logical schema type",
         "model,       schema processor.conversion",

@@ -116,12 +116,12 @@ class RoundsTest {
     void anEventWhoseAdapterComesWithTheNextRound() {
         Compilation compilation = compile(
                 writing(new Written("org.example.Letters", """
-                    package org.example;
-                    interface Letters {
-                        static int toWire(char letter) { return letter; }
-                        static char fromWire(int wire) { return (char) wire; }
-                    }
-                    """)),
+                        package org.example;
+                        interface Letters {
+                            static int toWire(char letter) { return letter; }
+                            static char fromWire(int wire) { return (char) wire; }
+                        }
+                        """)),
                 source(
                         "org.example.Event",
                         "@KafkaEvent(adapters = Letters.class) public record Event(char letter) {}"));
@@ -149,15 +149,15 @@ class RoundsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        Map<Late, Optional<Late>> a                     | enum Late { @KafkaCode(0) A }                    | ''
-        Set<Late> a                                     | @KafkaValue record Late(int value) {}            | ''
-        @KafkaField(defaultValue = "A") Id a            | enum Late { @KafkaCode(1) A }                    | @KafkaValue record Id(Late value) {}
-        Shape a                                         | @KafkaCode(0) record Late() implements M.Shape {} | sealed interface Shape permits Late {}
-        Kind a                                          | interface Late { int CODE = 3; }                 | enum Kind { @KafkaCode(Late.CODE) A }
-        @KafkaField(adapter = Late.class) Instant a     | interface Late { static long toWire(Instant v) { return v.toEpochMilli(); } static Instant fromWire(long w) { return Instant.ofEpochMilli(w); } } | ''
-        @KafkaField(adapter = To.class) Instant a       | record Late(Instant at) {}                       | interface To { static Late toWire(Instant v) { return new Late(v); } static Instant fromWire(Late w) { return w.at(); } }
-        int a                                           | enum Late { @KafkaCode(0) A }                    | @KafkaRetired record Old(@KafkaField(tag = 0) Late b) {}
-        """)
+            Map<Late, Optional<Late>> a                     | enum Late { @KafkaCode(0) A }                    | ''
+            Set<Late> a                                     | @KafkaValue record Late(int value) {}            | ''
+            @KafkaField(defaultValue = "A") Id a            | enum Late { @KafkaCode(1) A }                    | @KafkaValue record Id(Late value) {}
+            Shape a                                         | @KafkaCode(0) record Late() implements M.Shape {} | sealed interface Shape permits Late {}
+            Kind a                                          | interface Late { int CODE = 3; }                 | enum Kind { @KafkaCode(Late.CODE) A }
+            @KafkaField(adapter = Late.class) Instant a     | interface Late { static long toWire(Instant v) { return v.toEpochMilli(); } static Instant fromWire(long w) { return Instant.ofEpochMilli(w); } } | ''
+            @KafkaField(adapter = To.class) Instant a       | record Late(Instant at) {}                       | interface To { static Late toWire(Instant v) { return new Late(v); } static Instant fromWire(Late w) { return w.at(); } }
+            int a                                           | enum Late { @KafkaCode(0) A }                    | @KafkaRetired record Old(@KafkaField(tag = 0) Late b) {}
+            """)
     void javaTypesFromALaterRound(String component, String generated, String members) {
         String imports = "import dev.wirecord.annotation.*; import java.time.*; import java.util.*;";
         RoundTrips.run(compile(
@@ -165,21 +165,21 @@ class RoundsTest {
                         struct("Unrelated"),
                         new Written("org.example.Late", "package org.example;" + imports + generated)),
                 source("org.example.M", imports + """
-                    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
-                    record M(%s) { %s }
-                    """.formatted(component, members))));
+                        @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+                        record M(%s) { %s }
+                        """.formatted(component, members))));
     }
 
     private static Written late(String attributes) {
         return new Written("org.example.Late", """
-            package org.example;
+                package org.example;
 
-            import dev.wirecord.annotation.KafkaMessage;
-            import dev.wirecord.annotation.MessageType;
+                import dev.wirecord.annotation.KafkaMessage;
+                import dev.wirecord.annotation.MessageType;
 
-            @KafkaMessage(%s, versions = "0")
-            public record Late(int id) {}
-            """.formatted(attributes));
+                @KafkaMessage(%s, versions = "0")
+                public record Late(int id) {}
+                """.formatted(attributes));
     }
 
     @Test
@@ -222,9 +222,9 @@ class RoundsTest {
         Compilation compilation = compile(
                 writing(struct("Unrelated"), struct("Another"), late("apiKey = 900, type = MessageType.RESPONSE")),
                 source("org.example.Ready", """
-                    @KafkaMessage(apiKey = 900, type = MessageType.RESPONSE, versions = "0")
-                    public record Ready(int id) {}
-                    """));
+                        @KafkaMessage(apiKey = 900, type = MessageType.RESPONSE, versions = "0")
+                        public record Ready(int id) {}
+                        """));
         assertThat(compilation).failed();
         assertThat(compilation).hadErrorContaining("[ApiKeyTaken]");
     }
@@ -232,18 +232,18 @@ class RoundsTest {
     @Test
     void aConstantInAnAnnotationThatComesWithTheNextRound() {
         String constants = """
-            package org.example;
+                package org.example;
 
-            public interface Tags {
-                int NAME = 0;
-                String VERSIONS = "0-1";
-            }
-            """;
+                public interface Tags {
+                    int NAME = 0;
+                    String VERSIONS = "0-1";
+                }
+                """;
         Compilation compilation =
                 compile(writing(new Written("org.example.Tags", constants)), source("org.example.Waiting", """
-                    @KafkaMessage(type = MessageType.DATA, versions = Tags.VERSIONS, flexible = "0+")
-                    public record Waiting(@KafkaField(tag = Tags.NAME) String name) {}
-                    """));
+                        @KafkaMessage(type = MessageType.DATA, versions = Tags.VERSIONS, flexible = "0+")
+                        public record Waiting(@KafkaField(tag = Tags.NAME) String name) {}
+                        """));
         RoundTrips.run(compilation);
     }
 

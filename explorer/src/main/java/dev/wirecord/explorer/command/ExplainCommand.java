@@ -65,8 +65,8 @@ import picocli.CommandLine.Spec;
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description = {
-            "For a capture by tcpdump or Wireshark, or a recording by \"wirecord proxy\", it lists each request with"
-                    + " its response. --summary diagnoses the traffic, and --site writes a web page. Several capture files"
+            "For a capture by tcpdump or Wireshark, or a recording by \"wirecord proxy\", it lists each request with its"
+                    + " response. --summary diagnoses the traffic, and --site writes a web page. Several capture files"
                     + " are read as one.",
             "",
             "For message bytes, it shows every field with its offset, size, type, value and meaning. The input can be"
@@ -130,8 +130,7 @@ public final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--all",
             description =
-                    "Show long messages completely. By default, only the start, the end and the errors of a message"
-                            + " above 4 KiB are shown; --json always has all of it.")
+                    "Show long messages completely. By default, only the start, the end and the errors of a message above 4 KiB are shown; --json always has all of it.")
     private boolean all;
 
     @Mixin
@@ -142,8 +141,8 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Option(
             names = "--summary",
-            description = "Summarize a capture or recording: findings, worst first, then clients and their removed API"
-                    + " versions, latency percentiles, and rebalances.")
+            description =
+                    "Summarize a capture or recording: findings, worst first, then clients and their removed API versions, latency percentiles, and rebalances.")
     private boolean summary;
 
     @Mixin

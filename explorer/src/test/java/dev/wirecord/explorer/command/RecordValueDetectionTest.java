@@ -42,9 +42,9 @@ class RecordValueDetectionTest {
 
     private void schema(String name, String versions, String flexible, String type) throws IOException {
         Files.writeString(schemas.resolve(name + ".json"), """
-            {"type": "data", "name": "%s", "validVersions": "%s", "flexibleVersions": "%s",
-             "fields": [{"name": "Id", "type": "%s", "versions": "0+"}]}
-            """.formatted(name, versions, flexible, type));
+                {"type": "data", "name": "%s", "validVersions": "%s", "flexibleVersions": "%s",
+                 "fields": [{"name": "Id", "type": "%s", "versions": "0+"}]}
+                """.formatted(name, versions, flexible, type));
     }
 
     private Run run(String command, String input) {
@@ -97,10 +97,10 @@ class RecordValueDetectionTest {
 
     private void eventByName(String name, String field, int tag) throws IOException {
         Files.writeString(schemas.resolve(name + ".json"), """
-            {"type": "data", "name": "%s", "validVersions": "1", "flexibleVersions": "0+",
-             "fields": [{"name": "%s", "type": "string", "versions": "0+", "nullableVersions": "0+",
-                         "taggedVersions": "0+", "tag": %d, "default": "null"}]}
-            """.formatted(name, field, tag));
+                {"type": "data", "name": "%s", "validVersions": "1", "flexibleVersions": "0+",
+                 "fields": [{"name": "%s", "type": "string", "versions": "0+", "nullableVersions": "0+",
+                             "taggedVersions": "0+", "tag": %d, "default": "null"}]}
+                """.formatted(name, field, tag));
     }
 
     @Test

@@ -15,8 +15,7 @@ import javax.lang.model.type.DeclaredType;
 final class JsonAnnotations {
 
     // Reading the annotations of an annotation loads its class file. A nullness annotation often refers to JSR 305,
-    // which
-    // is rarely on the class path, and javac's warning about that would fail a build with -Werror.
+    // which is rarely on the class path, and javac's warning about that would fail a build with -Werror.
     private static final Pattern NEVER_A_BUNDLE =
             Pattern.compile("(java|jdk|com\\.fasterxml\\.jackson)\\..*|.*(?i:null)[^.]*");
 

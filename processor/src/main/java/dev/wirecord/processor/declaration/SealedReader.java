@@ -216,8 +216,7 @@ final class SealedReader {
                 ? "record " + name + "(TaggedFields fields)"
                 : "final class " + name + " extends " + sealed.getSimpleName()
                         + " { private final TaggedFields fields; public " + name
-                        + "(TaggedFields fields) { this.fields = fields; } public TaggedFields fields() { return"
-                        + " fields; } }";
+                        + "(TaggedFields fields) { this.fields = fields; } public TaggedFields fields() { return fields; } }";
     }
 
     /** Returns the method with a fallback's {@code TaggedFields}; empty unless those are its only own state. */

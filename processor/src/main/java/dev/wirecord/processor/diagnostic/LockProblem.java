@@ -6,188 +6,133 @@ import javax.tools.Diagnostic.Kind;
 public enum LockProblem implements ProblemType {
     LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, but is now %s. Restore it; %s. %s."),
     LOCK_ANNOTATION_CHANGED(
-            "This record is locked as a %s, and %s gives it other bytes: an event is flexible, starts at version 1,"
-                    + " and has nullable references and exact times. Restore %1$s, and declare a new record for the new"
-                    + " format. Or, if it was never released, delete the block of %3$s in the wire lock."),
+            "This record is locked as a %s, and %s gives it other bytes: an event is flexible, starts at version 1, and has nullable references and exact times. Restore %1$s, and declare a new record for the new format. Or, if it was never released, delete the block of %3$s in the wire lock."),
     LOCK_BECAME_SEALED(
-            "%s is locked as a single event, and a sealed interface has other bytes, so neither could read the other's"
-                + " values. Restore it, and declare the sealed interface under another name, for a new topic. Or, if"
-                + " it was never released, delete the block of %s in the wire lock."),
-    LOCK_BY_NAME("%s is locked %s `byName = true`, and the two formats cannot read each other's values. Restore the"
-            + " attribute, and declare another event for a new topic. Or, if it was never released, delete the"
-            + " block of %s in the wire lock."),
+            "%s is locked as a single event, and a sealed interface has other bytes, so neither could read the other's values. Restore it, and declare the sealed interface under another name, for a new topic. Or, if it was never released, delete the block of %s in the wire lock."),
+    LOCK_BY_NAME(
+            "%s is locked %s `byName = true`, and the two formats cannot read each other's values. Restore the attribute, and declare another event for a new topic. Or, if it was never released, delete the block of %s in the wire lock."),
     LOCK_FIELD_RENAMED(
-            "%s is new, and %s of the same type was removed. If it was renamed, write %s, which keeps the stored"
-                    + " values. Otherwise retire the old field, or remove it in a build of its own. %s."),
+            "%s is new, and %s of the same type was removed. If it was renamed, write %s, which keeps the stored values. Otherwise retire the old field, or remove it in a build of its own. %s."),
     LOCK_NAME_REUSED(
-            "%s would read the stored values of the removed field \"%s\", but its name, type or versions differ. Give"
-                    + " it a new name, without an explicit tag. %s."),
+            "%s would read the stored values of the removed field \"%s\", but its name, type or versions differ. Give it a new name, without an explicit tag. %s."),
     LOCK_CASE_RENAMED(
-            "Case %s of %s is locked, but was renamed or removed. If it was renamed, write `%s` on it; otherwise"
-                    + " restore it, because stored values have it. %s."),
+            "Case %s of %s is locked, but was renamed or removed. If it was renamed, write `%s` on it; otherwise restore it, because stored values have it. %s."),
     LOCK_VERSIONS_REMOVED(
-            "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in"
-                    + " the wire lock."),
+            "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
-            "%s is locked, but no @KafkaMessage or @KafkaEvent record has that name. Restore the record and its"
-                + " annotation, or edit its block in %s: rename it if the record was renamed, or delete it to retire"
-                + " the message. The type header of stored records has the old name, so a renamed event needs `name ="
-                + " \"%s\"` in its annotation, unless it sets a name already."),
+            "%s is locked, but no @KafkaMessage or @KafkaEvent record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, or delete it to retire the message. The type header of stored records has the old name, so a renamed event needs `name = \"%s\"` in its annotation, unless it sets a name already."),
     LOCK_FIELD_GONE("\"%s\" was removed, but %s locked. %s. %s."),
     LOCK_FIELD_NEW("%s is new, but %s locked without it. %s. %s."),
     LOCK_FIELD_MOVED(
-            "%s was moved, but %s locked. Move it back %s; only tagged fields and fields of new versions can have any"
-                    + " position. %s."),
+            "%s was moved, but %s locked. Move it back %s; only tagged fields and fields of new versions can have any position. %s."),
     LOCK_NAME_ORDER(
-            "%s has another position, because the fields of a class are encoded in the order of their names, but %s"
-                    + " locked. Keep the record that %s was, and declare the class as a new event. %s."),
+            "%s has another position, because the fields of a class are encoded in the order of their names, but %s locked. Keep the record that %s was, and declare the class as a new event. %s."),
     LOCK_FIELD_CHANGED("The %1$s of %2$s was changed from %3$s to %5$s, but %4$s locked. Restore it; %6$s. %7$s."),
     LOCK_CODE_CHANGED("%s in %s is locked with code %s, but has code %s. Write `@KafkaCode(%3$s)` on it. %5$s."),
     LOCK_CODE_REMOVED(
-            "Code %s (%s) of %s is locked, but was removed. Restore it with `@KafkaCode(%1$s)`, because peers and"
-                    + " stored data may still use it%4$s. %5$s."),
+            "Code %s (%s) of %s is locked, but was removed. Restore it with `@KafkaCode(%1$s)`, because peers and stored data may still use it%4$s. %5$s."),
     LOCK_CODE_RESERVED(
-            "%s has code %s, which %s reserves for the removed constant %s, whose stored values it would read. Give it"
-                    + " code %s. %s."),
+            "%s has code %s, which %s reserves for the removed constant %s, whose stored values it would read. Give it code %s. %s."),
     LOCK_CODE_NEW(
-            "Code %s (%s) of %s is new, but %s. %s. Or, if all readers will be upgraded before the code is written,"
-                    + " add the line `%1$s = %2$s` to the codes of %6$s in the wire lock. %7$s."),
+            "Code %s (%s) of %s is new, but %s. %s. Or, if all readers will be upgraded before the code is written, add the line `%1$s = %2$s` to the codes of %6$s in the wire lock. %7$s."),
     LOCK_NAME_REMOVED(
-            "Constant %s of %s is locked, but was renamed or removed. If it was renamed, write `@KafkaName(\"%1$s\")`"
-                    + " on it; otherwise restore it, because peers and stored data have its name%3$s. %4$s."),
+            "Constant %s of %s is locked, but was renamed or removed. If it was renamed, write `@KafkaName(\"%1$s\")` on it; otherwise restore it, because peers and stored data have its name%3$s. %4$s."),
     LOCK_NAME_NEW(
-            "Constant %s of %s is new, but %s. To add it, add the line `\"%1$s\"` to the names of %5$s in the wire"
-                + " lock, and upgrade all readers before it is written. Otherwise the field must keep its constants."
-                + " %4$s. %6$s."),
+            "Constant %s of %s is new, but %s. To add it, add the line `\"%1$s\"` to the names of %5$s in the wire lock, and upgrade all readers before it is written. Otherwise the field must keep its constants. %4$s. %6$s."),
     LOCK_SET_ELEMENT(
-            "%s is new in the elements of the set %s, but readers of the locked versions %s do not see it, and would"
-                    + " reject elements that differ only in it as duplicates. %s. %s."),
+            "%s is new in the elements of the set %s, but readers of the locked versions %s do not see it, and would reject elements that differ only in it as duplicates. %s. %s."),
     LOCK_TAG_LAYOUT(
-            "%s is new, but its layout differs between the locked versions %s because of %s, and a released program"
-                    + " that keeps unknown tags may write it in another version. %s. %s."),
-    LOCK_TAG_REUSED("%s has %s, which is retired, so stored values of %s would be read as it. Restore the @KafkaRetired"
-            + " component, and %s. %s."),
+            "%s is new, but its layout differs between the locked versions %s because of %s, and a released program that keeps unknown tags may write it in another version. %s. %s."),
+    LOCK_TAG_REUSED(
+            "%s has %s, which is retired, so stored values of %s would be read as it. Restore the @KafkaRetired component, and %s. %s."),
     LOCK_RETIRED_DEFAULT(
-            "%s is retired, so it is written as its default, but released programs reject that value for \"%s\". Give"
-                    + " it a `defaultValue` that they accept, or move it back. %s."),
+            "%s is retired, so it is written as its default, but released programs reject that value for \"%s\". Give it a `defaultValue` that they accept, or move it back. %s."),
     LOCK_JAVA_TYPE(
-            "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released"
-                    + " programs are not affected, change the line of %s in the wire lock to `%s`. %s."),
+            "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`. %s."),
     LOCK_BASE_CHANGED(
-            "%s has %s in %s, but the wire lock now has %s, probably after a revert. Restore the lock from that file,"
-                    + " and compile. The lock then remembers what was deployed, or shows how to make the edit."),
+            "%s has %s in %s, but the wire lock now has %s, probably after a revert. Restore the lock from that file, and compile. The lock then remembers what was deployed, or shows how to make the edit."),
     LOCK_BASE_UNLOCKED(
             Kind.NOTE,
-            "%s has versions %s in %s, but the wire lock now has %s. If this is a revert or a rename and not a"
-                + " deliberate removal, restore its block: a later edit could give the same versions another layout."),
+            "%s has versions %s in %s, but the wire lock now has %s. If this is a revert or a rename and not a deliberate removal, restore its block: a later edit could give the same versions another layout."),
     LOCK_COPY_CORRECTED(
             Kind.NOTE,
-            "%s is checked against its original, so the wire lock accepts the change of %s. Values that this copy"
-                    + " itself has written with the earlier declaration may be unreadable."),
+            "%s is checked against its original, so the wire lock accepts the change of %s. Values that this copy itself has written with the earlier declaration may be unreadable."),
     LOCK_RENAMED(
             Kind.NOTE,
-            "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename,"
-                    + " revert the wire lock and %s."),
+            "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and %s."),
     LOCK_FIELD_REMOVED(
             Kind.NOTE,
-            "%s was removed from %s, so released programs read it as missing from new values. Its name stays reserved"
-                    + " for its type. If it was renamed, restore it. Do the same if the event is a key: new keys would"
-                    + " have other bytes, and would miss their partition and their state in Kafka Streams or Flink."),
+            "%s was removed from %s, so released programs read it as missing from new values. Its name stays reserved for its type. If it was renamed, restore it. Do the same if the event is a key: new keys would have other bytes, and would miss their partition and their state in Kafka Streams or Flink."),
     LOCK_FIELD_RESTORED(
             Kind.NOTE,
-            "%s has the name of a removed field, and reads the values that were stored in it. If it means something"
-                    + " else, give it a new name."),
+            "%s has the name of a removed field, and reads the values that were stored in it. If it means something else, give it a new name."),
     LOCK_TAG_RESTORED(
             Kind.NOTE,
-            "%s takes back its retired %s, and reads the values that were stored before it was retired. Releases that"
-                    + " have it retired still drop it."),
+            "%s takes back its retired %s, and reads the values that were stored before it was retired. Releases that have it retired still drop it."),
     LOCK_TAG_DROPPED(
             Kind.NOTE,
-            "%s is a new tag, but %s was locked without TaggedFields, so released programs that rewrite values drop"
-                    + " it. If there are such programs, upgrade them before you set it%s."),
+            "%s is a new tag, but %s was locked without TaggedFields, so released programs that rewrite values drop it. If there are such programs, upgrade them before you set it%s."),
     LOCK_ENUM_CLOSED(
             Kind.NOTE,
-            "%s has a new constant, but %s not an OpenEnum, so released programs cannot rewrite values that have it."
-                    + " Upgrade them before you write it%s."),
+            "%s has a new constant, but %s not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it%s."),
     LOCK_CONSTANT_REMOVED(
             Kind.NOTE,
-            "Constant %s of %s was removed, and stays reserved. Stored values and released programs can still have it,"
-                    + " so handle it as an unknown value."),
+            "Constant %s of %s was removed, and stays reserved. Stored values and released programs can still have it, so handle it as an unknown value."),
     LOCK_VERSION_NEW(
             Kind.NOTE,
-            "Version %s of %s is new, and released programs reject it. Upgrade all readers before you set a field that"
-                    + " needs it, or raise the version that writers use."),
+            "Version %s of %s is new, and released programs reject it. Upgrade all readers before you set a field that needs it, or raise the version that writers use."),
     LOCK_MEANING(Kind.NOTE, "%s %s. %s."),
     LOCK_DEFAULT_NOT_NULL(
             Kind.NOTE,
-            "%s is new and nullable, but values without it read as empty or zero, and not as null. Unless that is"
-                    + " intended, revert the wire lock and %s."),
+            "%s is new and nullable, but values without it read as empty or zero, and not as null. Unless that is intended, revert the wire lock and %s."),
     LOCK_DEFAULT_CONVERTED(
             Kind.NOTE,
-            "%s is new, so for all values without it, a wrapper or adapter gets an empty or zero default. If it"
-                    + " rejects that, those values are unreadable: revert the wire lock and %s."),
+            "%s is new, so for all values without it, a wrapper or adapter gets an empty or zero default. If it rejects that, those values are unreadable: revert the wire lock and %s."),
     LOCK_INITIALIZER(
             Kind.NOTE,
             "%s is new, so decoding sets it to %s for all values without it, whatever its initializer is. %s."),
     LOCK_NULL_NEW(
             Kind.NOTE,
-            "%s is new, so it is null in all values without it, and %s. If null is rejected, those values are"
-                    + " unreadable; if it is replaced, they change their bytes when they are rewritten. In either case,"
-                    + " %s."),
+            "%s is new, so it is null in all values without it, and %s. If null is rejected, those values are unreadable; if it is replaced, they change their bytes when they are rewritten. In either case, %s."),
     LOCK_NULL_RETIRED(
             Kind.NOTE,
-            "%s is retired, so released programs read it as null, and %s. If they reject null, they stop at every new"
-                    + " value: move it back until all of them accept null."),
+            "%s is retired, so released programs read it as null, and %s. If they reject null, they stop at every new value: move it back until all of them accept null."),
     LOCK_OLD_CLIENTS(
             Kind.NOTE,
-            "%s %s, so when a handler %s, clients of earlier versions get an error although their request was"
-                    + " processed. %s."),
+            "%s %s, so when a handler %s, clients of earlier versions get an error although their request was processed. %s."),
     LOCK_BYTES_CHANGE(
             Kind.NOTE,
-            "%s %s. A stored value may fail to decode or change its bytes when it is rewritten, which breaks keys and"
-                    + " foreign-key joins."),
+            "%s %s. A stored value may fail to decode or change its bytes when it is rewritten, which breaks keys and foreign-key joins."),
     LOCK_DRAFT_CHANGED(
             Kind.NOTE,
-            "Draft version %s of %s has changed, but programs that were built with the earlier draft still read it in"
-                    + " its old layout, and may misread it. If any are deployed, upgrade them before this version is"
-                    + " written, and discard the values that were stored in it."),
+            "Draft version %s of %s has changed, but programs that were built with the earlier draft still read it in its old layout, and may misread it. If any are deployed, upgrade them before this version is written, and discard the values that were stored in it."),
     LOCK_DRAFT_TAG(
             Kind.NOTE,
-            "%s has tag %s in versions %s, but programs that were built with draft version %s know that tag only in"
-                + " the draft, and reject it in earlier versions. If any are deployed, upgrade them before you set the"
-                + " field."),
+            "%s has tag %s in versions %s, but programs that were built with draft version %s know that tag only in the draft, and reject it in earlier versions. If any are deployed, upgrade them before you set the field."),
     LOCK_RECORD_MOVED(
             Kind.NOTE,
-            "%s is now in a dependency, so its block in %s is no longer checked. Move the block to the wire lock of"
-                    + " that module, in place of any that a build has written there."),
+            "%s is now in a dependency, so its block in %s is no longer checked. Move the block to the wire lock of that module, in place of any that a build has written there."),
     LOCK_NOT_APPLIED(
             Kind.NOTE,
-            "The messages of this compilation are not locked, because all blocks of %s belong to records on the class"
-                + " path, such as %s. If those records have moved, move their blocks to the wire lock of their module."
-                + " Otherwise pass this module its own `-Awirecord.lock=<file>`."),
+            "The messages of this compilation are not locked, because all blocks of %s belong to records on the class path, such as %s. If those records have moved, move their blocks to the wire lock of their module. Otherwise pass this module its own `-Awirecord.lock=<file>`."),
     LOCK_CONFLICT(
-            "Line %2$s of %1$s is a merge conflict marker. Do not combine the two sides: take the whole file from the"
-                    + " branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. The other"
-                    + " branch's edits are then checked against it."),
-    LOCK_MERGED("The fields of %3$s do not match the hash in line %2$s of %1$s, so two branches have changed them. Take"
-            + " the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`,"
-            + " and compile. If you changed the fields by hand and no release has the old layout, delete the hash"
-            + " line."),
+            "Line %2$s of %1$s is a merge conflict marker. Do not combine the two sides: take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. The other branch's edits are then checked against it."),
+    LOCK_MERGED(
+            "The fields of %3$s do not match the hash in line %2$s of %1$s, so two branches have changed them. Take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. If you changed the fields by hand and no release has the old layout, delete the hash line."),
     LOCK_FORMAT("Line %2$s of %1$s declares format %3$s, but this processor reads formats 1 to 4. Upgrade Wirecord."),
     LOCK_UNREADABLE("Line %2$s of %1$s is malformed: \"%3$s\". Correct it, or restore the file from version control."),
-    LOCK_TWICE("Line %2$s of %1$s is a duplicate of %3$s, probably from a merge. Keep the one that covers all released"
-            + " versions."),
-    LOCK_ENCODING("Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file from"
-            + " version control."),
-    LOCK_MODE("wirecord.lock.mode must be \"update\", \"check\" or \"compare\", but was \"%s\". Correct the option, or"
-            + " remove it."),
+    LOCK_TWICE(
+            "Line %2$s of %1$s is a duplicate of %3$s, probably from a merge. Keep the one that covers all released versions."),
+    LOCK_ENCODING(
+            "Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file from version control."),
+    LOCK_MODE(
+            "wirecord.lock.mode must be \"update\", \"check\" or \"compare\", but was \"%s\". Correct the option, or remove it."),
     LOCK_OPTION_MISSING("%s is \"%s\", but no wire lock is configured. Pass `-Awirecord.lock=<file>`."),
     LOCK_OUT_OF_DATE("The wire lock %s %s. Compile without `-Awirecord.lock.mode=check`, and commit the file."),
     LOCK_MISSING(
-            "The wire lock %s does not exist, so there is nothing to compare with. Restore it from version control or,"
-                    + " if nothing is released yet, create it as an empty file."),
-    LOCK_FILE("The wire lock %s cannot be %s: %s. Check that `-Awirecord.lock=<file>` names a file in an existing"
-            + " directory, and the permissions of both.");
+            "The wire lock %s does not exist, so there is nothing to compare with. Restore it from version control or, if nothing is released yet, create it as an empty file."),
+    LOCK_FILE(
+            "The wire lock %s cannot be %s: %s. Check that `-Awirecord.lock=<file>` names a file in an existing directory, and the permissions of both.");
 
     private final Kind kind;
     private final String template;

@@ -16,43 +16,36 @@ public enum Problem implements ProblemType {
     NOT_A_RECORD("A %3$s must be a record, but %1$s is %2$s. Declare it as `record %1$s(...)`%4$s."),
     RECORD_OUT_OF_REACH("Generated code cannot use %s, because it is %s. %s."),
     TOO_MANY_FIELDS(
-            "A record can have at most %s fields, where a long or double counts as two, but %s has %s. Move unreleased"
-                    + " fields into another record; moving released fields can change the wire format."),
+            "A record can have at most %s fields, where a long or double counts as two, but %s has %s. Move unreleased fields into another record; moving released fields can change the wire format."),
     GENERATED_NAME_TAKEN(
             "The processor must generate the class %s for %s, but a class with that name already exists. %s."),
-    MISSING_TYPE("%s gets no codec, because %s is not on the class path, but is needed by %s. Add its jar as a direct"
-            + " dependency. The likely cause is that another module has it with a scope that hides it, such as"
-            + " Gradle's `implementation` or Maven's `provided`."),
+    MISSING_TYPE(
+            "%s gets no codec, because %s is not on the class path, but is needed by %s. Add its jar as a direct dependency. The likely cause is that another module has it with a scope that hides it, such as Gradle's `implementation` or Maven's `provided`."),
     NAME_OBSCURED("Generated code must refer to %s, but %s obscures the first part of that name. "
             + "Rename the type or the package."),
     PROVIDER_UNLISTED(
             Kind.WARNING,
-            "Module %s does not provide its codecs, so `CodecRegistry.load()` will not find them. Write `provides"
-                    + " dev.wirecord.codec.CodecProvider with %s;`."),
+            "Module %s does not provide its codecs, so `CodecRegistry.load()` will not find them. Write `provides dev.wirecord.codec.CodecProvider with %s;`."),
     PROVIDER_NAME("wirecord.provider must be a class name, but was \"%s\". Write `-Awirecord.provider=%s`."),
     PROVIDER_PACKAGE(
-            "%s is in the unnamed package, which the provider %s cannot import. Move the record into a package, or"
-                    + " write `-Awirecord.provider=%s`."),
+            "%s is in the unnamed package, which the provider %s cannot import. Move the record into a package, or write `-Awirecord.provider=%s`."),
 
     STRUCT_CYCLE(
-            "%s contains itself through %s, but Kafka's schemas cannot be recursive. Remove the component, or give it"
-                    + " an adapter that encodes the nested value as bytes and limits the depth."),
+            "%s contains itself through %s, but Kafka's schemas cannot be recursive. Remove the component, or give it an adapter that encodes the nested value as bytes and limits the depth."),
     STRUCT_NAME("The name of a struct must be a Java identifier, but was \"%s\". Write `%s`."),
     STRUCT_NAME_TAKEN("%s and %s are both named %s in this message, ignoring case. %s."),
     STRUCT_VERSIONS(
-            "%s exists only in versions %s, but this field needs it in %s. Write `versions = \"%s\"` on the struct. If"
-                    + " the field is new, start it in an unreleased version."),
+            "%s exists only in versions %s, but this field needs it in %s. Write `versions = \"%s\"` on the struct. If the field is new, start it in an unreleased version."),
 
     API_KEY_MISSING("A %s requires `apiKey`. Add it with the number of the API."),
     API_KEY_UNUSED("A %s message must not have `apiKey`, but has %s. Remove `apiKey`."),
     REQUEST_NAME(
             "The name of a request must end in Request, but was \"%s\". Write `name = \"%s\"`, or rename the record."),
-    RESPONSE_TYPE("%s cannot be the response to this request, because %s. Use a RESPONSE with `apiKey = %s` in"
-            + " `KafkaRequest<...>`."),
+    RESPONSE_TYPE(
+            "%s cannot be the response to this request, because %s. Use a RESPONSE with `apiKey = %s` in `KafkaRequest<...>`."),
     RESPONSE_VERSIONS(
             Kind.NOTE,
-            "The %s of this request are %s, but those of its response %s are %s. Write the same range on both if that"
-                    + " changes no released version; otherwise suppress this note."),
+            "The %s of this request are %s, but those of its response %s are %s. Write the same range on both if that changes no released version; otherwise suppress this note."),
     API_KEY_TAKEN("API key %s is already used by the %s %s. "
             + "Keep it on the released message, and give the new message an unused key."),
     /**
@@ -64,73 +57,59 @@ public enum Problem implements ProblemType {
 
     VERSIONS_UNREADABLE("\"%s\" is not a valid version range. Write \"%s\"."),
     MESSAGE_VERSIONS_OPEN(
-            "The versions of a message must have an upper bound, but were \"%s\". End them at the highest version that"
-                    + " you implement, as in \"%s\"."),
+            "The versions of a message must have an upper bound, but were \"%s\". End them at the highest version that you implement, as in \"%s\"."),
     FLEXIBLE_BOUNDED("`flexible` must be open-ended, but was \"%s\". Write \"%s\"."),
     FLEXIBLE_OUTSIDE_MESSAGE(
-            "`flexible` is \"%s\", but the highest version of the message is %s. Raise the message to \"%s\". Start"
-                    + " earlier only in an unreleased version."),
+            "`flexible` is \"%s\", but the highest version of the message is %s. Raise the message to \"%s\". Start earlier only in an unreleased version."),
     VERSIONS_OUTSIDE_MESSAGE(
             Kind.WARNING,
-            "This field is never encoded, because it has versions %s, but the message has only %s. Raise the message"
-                    + " to \"%s\". Start earlier only in an unreleased version."),
+            "This field is never encoded, because it has versions %s, but the message has only %s. Raise the message to \"%s\". Start earlier only in an unreleased version."),
     VERSIONS_NEVER(
             Kind.WARNING,
-            "This field is never encoded, because it has versions %s, but the message has only %s. Remove the"
-                    + " component if no other message uses it. Write \"%s\" only if those versions are unreleased."),
+            "This field is never encoded, because it has versions %s, but the message has only %s. Remove the component if no other message uses it. Write \"%s\" only if those versions are unreleased."),
     STRUCT_NEVER(
-            "%s is never encoded, because it has versions %s, but the enclosing record has only %s. %s. Write \"%s\""
-                    + " only if those versions are unreleased."),
+            "%s is never encoded, because it has versions %s, but the enclosing record has only %s. %s. Write \"%s\" only if those versions are unreleased."),
     FLEXIBLE_OVERRIDE_TYPE(
             "`flexible` applies only to a field of strings or bytes, but %s is %s. Remove `flexible`%s."),
     FLEXIBLE_OVERRIDE_VERSIONS(
             "`flexible` of a field must be within the message's flexible versions, %2$s, but was \"%1$s\". %3$s."),
 
-    FIELD_NAME("The name of a field must be ASCII letters and digits, starting with a letter, but was \"%s\". Write"
-            + " `%s`."),
+    FIELD_NAME(
+            "The name of a field must be ASCII letters and digits, starting with a letter, but was \"%s\". Write `%s`."),
     MEMBER_NAME_TAKEN("The name \"%s\" is already used by %s. Give one of the two another `name`."),
 
     TAG_NEGATIVE(
-            "`tag` must not be negative, but was %s. Restore the released attributes, or for a new field write `tag ="
-                    + " %s`."),
+            "`tag` must not be negative, but was %s. Restore the released attributes, or for a new field write `tag = %s`."),
     TAG_TAKEN("Tag %s is already used by %s. Keep it on the released field, and give the new field `tag = %s`."),
     TAG_GAP("Tag %s leaves %s unused, but tags below 100 must run from 0 without gaps. %s. "
             + "Write `tag = %s` only if neither tag was ever released."),
     TAG_MISSING(
-            "A field that is tagged in versions %s requires `tag`. Restore the released attributes, or for a new field"
-                    + " add `tag = %s`."),
+            "A field that is tagged in versions %s requires `tag`. Restore the released attributes, or for a new field add `tag = %s`."),
     TAG_BEFORE_FLEXIBLE("Tagged fields require flexible versions, %s. %s."),
     TAGGED_BOUNDED("The versions of a tagged field must be open-ended, but were \"%s\". Write \"%s\"."),
     TAGGED_OUTSIDE_VERSIONS(
-            "`tagged` must be within the field's versions, %2$s, but was \"%1$s\". Restore the released attributes, or"
-                    + " for a new field write %3$s."),
+            "`tagged` must be within the field's versions, %2$s, but was \"%1$s\". Restore the released attributes, or for a new field write %3$s."),
     TAGGED_TYPE(
-            "%s holds record batches, which cannot be tagged. Remove `tag` and `tagged` only if the field was released"
-                    + " without them or its versions are unreleased; otherwise declare it as a plain ByteBuffer."),
+            "%s holds record batches, which cannot be tagged. Remove `tag` and `tagged` only if the field was released without them or its versions are unreleased; otherwise declare it as a plain ByteBuffer."),
     TAGGED_NULLABILITY(
-            "%s must be nullable in all of its tagged versions or in none. Keep the released nullability, and add a"
-                    + " field with a new tag if it must change. Write `nullable = \"%s\"` only if that changes no released"
-                    + " version."),
+            "%s must be nullable in all of its tagged versions or in none. Keep the released nullability, and add a field with a new tag if it must change. Write `nullable = \"%s\"` only if that changes no released version."),
 
     PRIMITIVE_NULLABLE("%s is %s, which cannot be null. Remove `nullable`.%s"),
     NULLABLE_NEVER(
             Kind.WARNING,
-            "`nullable` has no effect, because it is \"%s\", but the field has versions %s. Remove `nullable`. Write"
-                    + " \"%s\" only if those versions are unreleased."),
+            "`nullable` has no effect, because it is \"%s\", but the field has versions %s. Remove `nullable`. Write \"%s\" only if those versions are unreleased."),
     NULLABLE_UNSAID(
             Kind.WARNING,
             "%s may be null in versions %s, but its type is non-null in this @NullMarked scope. Write `%s %1$s`."),
     NULLABLE_IDLE(Kind.NOTE, "%s is never null in any version, but its type is nullable. Remove `@Nullable`%s."),
     DEFAULT_UNREADABLE(
-            "\"%s\" is not a valid default for %s: %s. Restore the released default, or for a new field correct or"
-                    + " remove `defaultValue`."),
+            "\"%s\" is not a valid default for %s: %s. Restore the released default, or for a new field correct or remove `defaultValue`."),
     /** A note, so that existing builds keep passing: such a default works wherever it is not written. */
     DEFAULT_UNENCODABLE(
             Kind.NOTE,
-            "The default of %s has %s. Set the field explicitly. Change `defaultValue` only if the field is"
-                    + " unreleased."),
-    DEFAULT_NULL("%s is null by default, so it must be nullable in all of its versions, %s, but `nullable` was \"%s\"."
-            + " Restore the released attributes, or for a new field write `nullable = \"%s\"`."),
+            "The default of %s has %s. Set the field explicitly. Change `defaultValue` only if the field is unreleased."),
+    DEFAULT_NULL(
+            "%s is null by default, so it must be nullable in all of its versions, %s, but `nullable` was \"%s\". Restore the released attributes, or for a new field write `nullable = \"%s\"`."),
     UNSUPPORTED_TYPE("%s has no Kafka encoding. Use %s."),
     WIRE_TYPE("`type = %s` cannot encode %s. Restore the released type, or for a new field use %s."),
     ENTITY_TYPE("`entityType = %s` requires the type %s, but %s is %s. Remove it."),
@@ -138,13 +117,11 @@ public enum Problem implements ProblemType {
     TAGGED_FIELDS_TWICE("%s must have at most one component of type TaggedFields. Remove the others."),
     TAGGED_FIELDS_ANNOTATED(
             "%s holds the unknown tagged fields, so @KafkaField does not apply to it. Remove @KafkaField."),
-    STRAY_FIELD("@KafkaField works only on fields that are stored, but %s is %s. Remove the annotation, or move it to a"
-            + " component or an instance field."),
+    STRAY_FIELD(
+            "@KafkaField works only on fields that are stored, but %s is %s. Remove the annotation, or move it to a component or an instance field."),
 
     SCHEMA_CLASSES_STALE(
-            "The records of package %s cannot be imported again, because javac has already loaded their old class"
-                    + " files, and would mix the two. Clean the build, as with `mvn clean`. If a jar on the class path has"
-                    + " these classes, remove it or rename the package."),
+            "The records of package %s cannot be imported again, because javac has already loaded their old class files, and would mix the two. Clean the build, as with `mvn clean`. If a jar on the class path has these classes, remove it or rename the package."),
     SCHEMA_FOLDER_UNNAMED(
             "No schema directory is configured. Pass the processor option `-Awirecord.schemas=<directory>`."),
     SCHEMA_FOLDER_MISSING("The schema directory %s does not exist. Create it, or correct its path."),
@@ -152,8 +129,7 @@ public enum Problem implements ProblemType {
     SCHEMA_FILE_NAME("The file has a text file extension, but schemas are read from .json files. Rename or remove it."),
     SCHEMA_UNREADABLE("The schema cannot be read: %s. Correct the file."),
     SCHEMA_ATTRIBUTE(
-            "Unknown attribute \"%s\". Correct its name or upgrade Wirecord. Remove it only if it does not affect the"
-                    + " wire format."),
+            "Unknown attribute \"%s\". Correct its name or upgrade Wirecord. Remove it only if it does not affect the wire format."),
     SCHEMA_ATTRIBUTE_MISSING("The attribute \"%s\" is missing or blank. Write %s."),
     SCHEMA_VALUE("\"%s\" is not a valid value of the attribute \"%s\". Write %s."),
     /** A note: schemas of a fork are right as they are. */
@@ -161,16 +137,12 @@ public enum Problem implements ProblemType {
     /** A note: Kafka's generator makes classes of such a schema, which are good for their bytes alone. */
     SCHEMA_KEY_MISSING(
             Kind.NOTE,
-            "A message of type %s without an API key cannot be sent or looked up, and is read as data. Write `apiKey`"
-                    + " if it has one."),
+            "A message of type %s without an API key cannot be sent or looked up, and is read as data. Write `apiKey` if it has one."),
     SCHEMA_CHOICE_IDLE("No file in the schema directories is named \"%s\". Correct the name, or remove it."),
     SCHEMA_NAME_TAKEN(
-            "The name %s is already used by %s. Rename one of the messages, exclude one of the files, or let files of"
-                    + " later directories replace earlier ones with @KafkaSchemas(replace = true)."),
+            "The name %s is already used by %s. Rename one of the messages, exclude one of the files, or let files of later directories replace earlier ones with @KafkaSchemas(replace = true)."),
     SCHEMA_KEY_TAKEN(
-            "API key %s is already used by the %s %s of package %s, but a module can have only one codec for it."
-                    + " Exclude one of the files with @KafkaSchemas(exclude = ...), or put the packages into two modules"
-                    + " and combine them with CodecRegistry.of(...).with(...)."),
+            "API key %s is already used by the %s %s of package %s, but a module can have only one codec for it. Exclude one of the files with @KafkaSchemas(exclude = ...), or put the packages into two modules and combine them with CodecRegistry.of(...).with(...)."),
     SCHEMA_STRUCT_TWICE("The struct %s is defined twice. Define it once, in commonStructs."),
     SCHEMA_FIELDS("`fields` applies only to a struct, but the type is %s. Remove `fields`."),
     SCHEMA_ZERO_COPY("`zeroCopy` applies only to bytes, but the type is %s. Remove it.");

@@ -68,8 +68,7 @@ final class ConstructorCall {
                 ? call
                 : body.part(struct.className(), () -> {
                     // The copies make this part larger than FreqInlineSize. C2 would otherwise inline it, and then
-                    // reject
-                    // each of its callers too.
+                    // reject each of its callers too.
                     components.forEach(each -> body.statement(
                             "$1T $2N = this.$2N", type(struct, each).withoutAnnotations(), variables.get(each)));
                     body.statement("return $L", call);

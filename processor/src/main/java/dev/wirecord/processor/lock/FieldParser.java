@@ -27,17 +27,12 @@ final class FieldParser {
 
     private static final Pattern FIELD = Pattern.compile("( +)(\\w+) (\\[]\\w+|\\w+) (" + RANGE + ")"
             + "(?: tag ([0-9]+)(?: in (" + RANGE + "))?)?"
-            + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?(?<retired> retired)?(?:"
-            + " (?<container>set|map))?(?<keeps>"
-            + " keeps-tags)?(?<ignorable> ignorable)?(?<open>"
-            + " open)?(?<plain> plain)?(?<required>"
-            + " required)?(?<removed>"
-            + " removed)?(?<wrappers>(?: wrapper"
-            + " [\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)*+)(?<adapters>(?:"
-            + " adapter"
-            + " [\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+\\([\\p{javaJavaIdentifierPart}.,\\[\\]&&\\P{Cc}]+\\))*+)(?:"
-            + " as (?<kind>[a-z0-9-]+)(?: fallback"
-            + " (?<fallback>" + RANGE + "))?)?"
+            + "(?: nullable (" + RANGE + "))?(?: flexible (" + RANGE + "))?"
+            + "(?<retired> retired)?(?: (?<container>set|map))?(?<keeps> keeps-tags)?"
+            + "(?<ignorable> ignorable)?(?<open> open)?(?<plain> plain)?(?<required> required)?(?<removed> removed)?"
+            + "(?<wrappers>(?: wrapper [\\p{javaJavaIdentifierPart}&&\\P{Cc}]+)*+)"
+            + "(?<adapters>(?: adapter [\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+\\([\\p{javaJavaIdentifierPart}.,\\[\\]&&\\P{Cc}]+\\))*+)"
+            + "(?: as (?<kind>[a-z0-9-]+)(?: fallback (?<fallback>" + RANGE + "))?)?"
             + "(?: absent (?<absent>[\\w.-]+))?(?: default (?<default>.+))?");
     private static final Pattern CODE =
             Pattern.compile("( +)(-?[0-9]+) = ([\\p{javaJavaIdentifierPart}.&&\\P{Cc}]+)( reserved)?");

@@ -32,17 +32,17 @@ class WideClassesTest {
                 .collect(Collectors.joining());
         CompiledCode code = CompiledCode.of(
                 Compilations.compile(Sources.source("org.example.Wide", """
-                    @KafkaEvent(byName = true)
-                    @SuppressWarnings("wirecord")
-                    public class Wide {
-                        %s
-                        long count = 7;
-                        java.util.List<String> history = java.util.List.of("new");
-                        String status = "paid";
+                @KafkaEvent(byName = true)
+                @SuppressWarnings("wirecord")
+                public class Wide {
+                    %s
+                    long count = 7;
+                    java.util.List<String> history = java.util.List.of("new");
+                    String status = "paid";
 
-                        void setStatus(String value) { status = value; %s }
-                    }
-                    """.formatted(fields, effect))));
+                    void setStatus(String value) { status = value; %s }
+                }
+                """.formatted(fields, effect))));
 
         assertRestored(code.codec("Wide"), code.newInstance("org.example.Wide"));
     }

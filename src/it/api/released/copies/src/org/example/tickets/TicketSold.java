@@ -8,8 +8,7 @@ import java.util.Map;
 
 /** The original event. An earlier generation had the component {@code Long discount}. */
 @KafkaEvent(byName = true)
-public record TicketSold(
-        String id, Long cents, OpenEnum<Seat> seat, Map<String, Object> extras, TaggedFields unknown) {
+public record TicketSold(String id, Long cents, OpenEnum<Seat> seat, Map<String, Object> extras, TaggedFields unknown) {
 
     public enum Seat {
         @KafkaName("stalls")

@@ -36,7 +36,8 @@ public final class Tickets {
         WirecordSerde<Object> copy = serde(Ticket.class);
         Examples.byFileName().forEach((name, event) -> {
             Headers headers = new RecordHeaders();
-            byte[] bytes = (event instanceof Ticket ? copy : original).serializer().serialize("tickets", headers, event);
+            byte[] bytes =
+                    (event instanceof Ticket ? copy : original).serializer().serialize("tickets", headers, event);
             Ticket ticket = (Ticket) copy.deserializer().deserialize("tickets", headers, bytes);
             byte[] rewritten = copy.serializer().serialize("tickets-dlt", headers, ticket);
             TicketSold sold = (TicketSold) original.deserializer().deserialize("tickets-dlt", headers, rewritten);

@@ -111,13 +111,11 @@ public final class RatioTable {
         });
         appendTable(
                 text,
-                "| operation | kafka | ours | limit | kafka/ours | ours/limit | kafka B | ours B | limit B |"
-                        + " ours/kafka B |",
+                "| operation | kafka | ours | limit | kafka/ours | ours/limit | kafka B | ours B | limit B | ours/kafka B |",
                 besideKafka);
         appendTable(
                 text,
-                "| operation | ours | protobuf/ours | avro/ours | fory/ours | sbe/ours | ours B | protobuf B | avro B"
-                        + " | fory B | sbe B |",
+                "| operation | ours | protobuf/ours | avro/ours | fory/ours | sbe/ours | ours B | protobuf B | avro B | fory B | sbe B |",
                 besidePeers);
         appendTable(text, "| operation | typed | ours | ours/typed | typed B | ours B |", besideTyped);
         appendTable(text, "| operation | baseline | ours | ours/baseline | baseline B | ours B |", besideBaseline);

@@ -67,22 +67,22 @@ final class ConverterConfig {
                         null,
                         Importance.MEDIUM,
                         "The version range that a source writes, such as 1+ or 1-2. Each value gets the lowest version"
-                            + " that loses nothing. The default is 1+ for a @KafkaEvent, and otherwise all versions."
-                            + " An open range excludes a draft version.")
+                                + " that loses nothing. The default is 1+ for a @KafkaEvent, and otherwise all versions."
+                                + " An open range excludes a draft version.")
                 .define(
                         VERSION_COUNTS_TAGS,
                         ConfigDef.Type.BOOLEAN,
                         false,
                         Importance.HIGH,
-                        "Whether a new tagged field or sealed case raises the version of a sink's Connect schema."
-                                + " Without it, a sink that projects records onto its last schema drops such a field.")
+                        "Whether a new tagged field or sealed case raises the version of a sink's Connect schema. Without"
+                                + " it, a sink that projects records onto its last schema drops such a field.")
                 .define(
                         TYPE_HEADER,
                         ConfigDef.Type.BOOLEAN,
                         false,
                         Importance.HIGH,
                         "Whether values have the header wirecord.value.type. A sink then rejects a record whose header"
-                            + " names another event than its schema, and a source writes the header. Keys ignore it.")
+                                + " names another event than its schema, and a source writes the header. Keys ignore it.")
                 .define(
                         DECIMAL_SCALE,
                         ConfigDef.Type.INT,
@@ -98,8 +98,8 @@ final class ConverterConfig {
                         ConfigDef.ValidString.in("nanos", "millis"),
                         Importance.MEDIUM,
                         "With millis, a sink gets exact instants, local date-times and local times as Timestamp and"
-                            + " Time, truncated to milliseconds. With nanos, it gets ISO 8601 strings. With millis, a"
-                            + " source's time is also truncated if its field holds only milliseconds.")
+                                + " Time, truncated to milliseconds. With nanos, it gets ISO 8601 strings. With millis, a"
+                                + " source's time is also truncated if its field holds only milliseconds.")
                 .define(
                         SEALED_DISCRIMINATOR,
                         ConfigDef.Type.STRING,
@@ -122,9 +122,8 @@ final class ConverterConfig {
                         "__debezium-heartbeat.*",
                         ConverterConfig::validatePattern,
                         Importance.LOW,
-                        "A regular expression for the topics on which a source writes its connector's own records,"
-                                + " such as heartbeats and schema changes. They are written as plain JSON. It cannot be"
-                                + " set for one topic.")
+                        "A regular expression for the topics on which a source writes its connector's own records, such"
+                                + " as heartbeats and schema changes. They are written as plain JSON. It cannot be set for one topic.")
                 .define(
                         KEEP_UNKNOWN_TAGS,
                         ConfigDef.Type.BOOLEAN,

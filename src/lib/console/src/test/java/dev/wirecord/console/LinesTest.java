@@ -239,20 +239,20 @@ class LinesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        {'value' null}                              | , column 10: Unexpected character
-        {'key':'a'}                                 | : expected an envelope
-        {'kye':'a','value':null}                    | : unexpected member "kye" in the envelope
-        {'key':7,'value':null}                      | : key: without a schema file, expected a string
-        {'key':'\\ud800','value':null}              | : key: the string has an unpaired surrogate
-        {'value':{'customer':7}}                    | : value: Order v1, customer: found the number 7
-        {'value':{'_version':'1'}}                  | : value: _version must be an integer
-        {'value':{'_version':2}}                    | : value: Order
-        {'value':{'_base64':'AA==','total':1}}      | : value: unexpected member "total" in an object with _base64
-        {'value':{'_base64':'!!!!'}}                | : value: Illegal base64 character
-        {'value':null,'timestamp':1.5}              | : timestamp must be an integer from 0
-        {'value':null,'partition':-1}               | : partition must be an integer from 0
-        {'value':null,'headers':{'a':'b'}}          | : headers must be an array
-        """)
+            {'value' null}                              | , column 10: Unexpected character
+            {'key':'a'}                                 | : expected an envelope
+            {'kye':'a','value':null}                    | : unexpected member "kye" in the envelope
+            {'key':7,'value':null}                      | : key: without a schema file, expected a string
+            {'key':'\\ud800','value':null}              | : key: the string has an unpaired surrogate
+            {'value':{'customer':7}}                    | : value: Order v1, customer: found the number 7
+            {'value':{'_version':'1'}}                  | : value: _version must be an integer
+            {'value':{'_version':2}}                    | : value: Order
+            {'value':{'_base64':'AA==','total':1}}      | : value: unexpected member "total" in an object with _base64
+            {'value':{'_base64':'!!!!'}}                | : value: Illegal base64 character
+            {'value':null,'timestamp':1.5}              | : timestamp must be an integer from 0
+            {'value':null,'partition':-1}               | : partition must be an integer from 0
+            {'value':null,'headers':{'a':'b'}}          | : headers must be an array
+            """)
     void reportsTheNumberOfAnInvalidLine(String line, String detail) {
         configs.put("parse.key", "true");
         Iterator<ProducerRecord<byte[], byte[]>> records =

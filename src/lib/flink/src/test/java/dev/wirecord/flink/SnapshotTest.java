@@ -97,8 +97,7 @@ class SnapshotTest {
                 V1 + "Advised(String name, int shop, " + NEW_FIELD + ") {"
                         + " @Override public int hashCode() { return 31 * name.hashCode() + shop; } }",
                 V0
-                        + "Changed(String id, int shop) { @Override public int hashCode() { return id.hashCode() +"
-                        + " shop; } }",
+                        + "Changed(String id, int shop) { @Override public int hashCode() { return id.hashCode() + shop; } }",
                 V1 + "Strict(String id, " + NEW_FIELD + ") " + STRICT,
                 V0 + "Fallback(E status) { public enum E { @KafkaCode(0) A, @KafkaCode(1) B, @KafkaUnknown X } }",
                 V0 + "Reused(OpenEnum<E> status) { public enum E { @KafkaCode(0) A, @KafkaCode(-128) B } }",
@@ -316,8 +315,8 @@ class SnapshotTest {
 
         assertTrue(asState(of(first, "Deleted"), next, of(next, "Twin")).isIncompatible());
         assertEquals(
-                "Cannot restore the state of com.example.Deleted: the job has neither a codec for that class nor"
-                        + " exactly one message named Deleted",
+                "Cannot restore the state of com.example.Deleted: the job has neither a codec for that class nor exactly one"
+                        + " message named Deleted",
                 assertThrows(IllegalStateException.class, snapshot::restoreSerializer)
                         .getMessage());
     }

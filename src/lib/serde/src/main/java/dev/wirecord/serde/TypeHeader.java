@@ -118,10 +118,9 @@ final class TypeHeader {
         String problem = matches.isEmpty()
                 ? ", but must name " + describe(allowed)
                         + ". If the header was copied from another record, as Kafka Streams does, use withTypeHeader()"
-                        + " or "
-                        + WirecordSerde.VALUE_TYPE_HEADER_CONFIG + " in the writer. If the class was renamed, keep its"
-                        + " old name with name in its @KafkaEvent. If it is a"
-                        + " copy of the writer's event, set copyOf there"
+                        + " or " + WirecordSerde.VALUE_TYPE_HEADER_CONFIG + " in the writer."
+                        + " If the class was renamed, keep its old name with name in its @KafkaEvent."
+                        + " If it is a copy of the writer's event, set copyOf there"
                 : ", which is ambiguous: " + describe(matches) + ". Add the topic to "
                         + WirecordSerde.VALUE_TOPICS_CONFIG;
         throw Failures.deserializing(topic, TypeHeaders.describe(name) + problem);

@@ -45,9 +45,8 @@ final class UnstoredFields {
             if (!lossy.isEmpty()) {
                 Warnings.log(copy.recordType().getName() + " is serialized as a copy of " + TypeHeader.nameOf(copy)
                         + ", so a value that was read, such as a dead letter, loses the fields that only the original"
-                        + " has. Add a TaggedFields"
-                        + " component"
-                        + " to " + String.join(" and ", lossy) + ". This is logged once");
+                        + " has. Add a TaggedFields component to " + String.join(" and ", lossy)
+                        + ". This is logged once");
             }
         });
     }

@@ -177,9 +177,9 @@ class TypeHeaderTest {
         Files.writeString(
                 directory.resolve("Payment.json"), SchemaPrinter.print(TypeHeaderTest_PaymentCodec.INSTANCE.schema()));
         Class<?> copy = Generation.compile(directory.resolve("copy"), "Charge", """
-            @KafkaEvent(byName = true, copyOf = "Payment.json")
-            public record Charge(String saleId) {}
-            """, "-Awirecord.schemas=" + directory);
+                @KafkaEvent(byName = true, copyOf = "Payment.json")
+                public record Charge(String saleId) {}
+                """, "-Awirecord.schemas=" + directory);
         configs.remove("wirecord.value.topics");
         configs.put("wirecord.value.class", copy);
         Headers headers = typed();

@@ -17,8 +17,8 @@ public final class Main {
     public static void main(String[] args) throws IOException {
         ObjectMapper jackson = new ObjectMapper();
         OrderPlaced order = jackson.readValue("""
-            {"id": "1", "tenant": "t", "notes": ["n"], "address": {"street": "s", "city": "c"}}
-            """, OrderPlaced.class);
+                {"id": "1", "tenant": "t", "notes": ["n"], "address": {"street": "s", "city": "c"}}
+                """, OrderPlaced.class);
 
         OrderPlaced copy = print(OrderPlaced.class, order);
         copy.getNotes().add("added");

@@ -152,8 +152,7 @@ public final class ResponseFactory {
                 Level.WARNING,
                 "heap " + request.id().apiKey(),
                 () -> "Replaced the response of " + size + " bytes to " + request
-                        + " by UNKNOWN_SERVER_ERROR, because unsent responses have nearly filled the heap; lower"
-                        + " maxInFlightRequests or raise the heap size",
+                        + " by UNKNOWN_SERVER_ERROR, because unsent responses have nearly filled the heap; lower maxInFlightRequests or raise the heap size",
                 null);
         request.markFailed(Outcome.FAILED);
         return error(request, KafkaError.UNKNOWN_SERVER_ERROR);
