@@ -56,7 +56,9 @@ class JacksonNotesTest extends LockFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
-            @B public String key; | BUNDLE @JsonIgnore @interface B {} | id | Key | [ClassFieldOmitted] key of Event is stored, but Jackson omits it because of @JsonIgnore in @B @A public String key; | BUNDLE @B @interface A {} BUNDLE @A @JsonIgnore @interface B {} | id | Key | @JsonIgnore in @B @Plain public String key; | @Retention(RetentionPolicy.RUNTIME) @JsonIgnore @interface Plain {} | id key | Key | ''
+            @B public String key; | BUNDLE @JsonIgnore @interface B {} | id | Key | [ClassFieldOmitted] key of Event is stored, but Jackson omits it because of @JsonIgnore in @B.
+            @A public String key; | BUNDLE @B @interface A {} BUNDLE @A @JsonIgnore @interface B {} | id | Key | @JsonIgnore in @B.
+            @Plain public String key; | @Retention(RetentionPolicy.RUNTIME) @JsonIgnore @interface Plain {} | id key | Key | ''
             @B public String key; | @JacksonAnnotationsInside @JsonIgnore @interface B {} | id key | Key | ''
             @B public String key; | BUNDLE @JsonProperty("code") @interface B {} | id code | Key | [ByNameJsonName] key is stored as Key, but its JSON name is "code"
             @B String key; | BUNDLE @JsonProperty @interface B {} | id key | Key | ''
