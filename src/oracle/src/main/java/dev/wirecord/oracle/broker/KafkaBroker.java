@@ -226,6 +226,8 @@ public final class KafkaBroker implements AutoCloseable {
         }
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                // Kafka makes its snapshots read-only, and Windows does not delete such files.
+                file.toFile().setWritable(true);
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
