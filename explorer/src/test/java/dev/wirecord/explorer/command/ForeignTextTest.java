@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -60,7 +61,15 @@ class ForeignTextTest {
 
     @Test
     void inNamesOfFiles() {
-        assertIsOneLine(Run.of("explain", "-f", "/none/" + HOSTILE).expect(1));
+        Run run = Run.of("explain", "-f", "/none/" + HOSTILE);
+
+        if (OS.WINDOWS.isCurrentOs()) {
+            // Windows has no such file names, so this is a usage error, with a hint on its second line.
+            assertEquals(2, run.expect(2).err().lines().count(), run.err());
+            assertFalse(UNSEEN.matcher(run.err()).find(), run.err());
+        } else {
+            assertIsOneLine(run.expect(1));
+        }
     }
 
     @Test

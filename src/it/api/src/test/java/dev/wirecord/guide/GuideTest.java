@@ -12,6 +12,7 @@ import dev.wirecord.support.Page;
 import dev.wirecord.support.Repository;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,14 +191,21 @@ class GuideTest {
         Path output = project.resolve("target/stdout.txt");
         Path errors = project.resolve("target/stderr.txt");
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 project.resolve("target/classes") + File.pathSeparator + CLASS_PATH,
                 mainClass));
         command.addAll(arguments);
-        Process process = new ProcessBuilder(command)
+        // On Windows, ProcessBuilder would drop the quotes inside a JSON argument.
+        Path argumentFile = Files.write(
+                project.resolve("target/arguments.txt"),
+                command.stream()
+                        .map(argument -> '"' + argument.replace("\\", "\\\\").replace("\"", "\\\"") + '"')
+                        .toList(),
+                Charset.forName(System.getProperty("native.encoding")));
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + argumentFile)
                 .directory(project.toFile())
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile())

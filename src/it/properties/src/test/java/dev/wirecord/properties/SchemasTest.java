@@ -32,7 +32,8 @@ class SchemasTest {
             List.of("GateLog.json", "OpenGateRequest.json", "OpenGateResponse.json");
 
     /** The id of a problem, and the file that it is in. */
-    private static final Pattern REFUSAL = Pattern.compile("\\[\\w+] (?:/.*?/)?(\\w+\\.json)\\b.*", Pattern.DOTALL);
+    private static final Pattern REFUSAL =
+            Pattern.compile("\\[\\w+] (?:(?:\\w:)?/.*?/)?(\\w+\\.json)\\b.*", Pattern.DOTALL);
 
     private static final Pattern PACKAGE = Pattern.compile("\\bp\\d+\\b");
 
