@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.support.Page;
 import dev.wirecord.support.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the guide's CI script in a Git repository. A function that calls javac replaces Maven, which is too slow to start. */
+/** Runs the CI scripts of earlier releases. A function that calls javac replaces Maven, which is too slow to start. */
 @Tag("slow")
 class LockWorkflowTest {
 
@@ -29,14 +28,11 @@ class LockWorkflowTest {
             )
             """;
 
-    private static final String CI = "BASE=origin/main\n"
-            + Page.read("guide/03-change-an-api.md")
-                    .section("Use the lock in a team")
-                    .blocks("sh")
-                    .get(0);
+    /** The second script, which passes {@code lock.base} in {@code check} mode and searches the log for a note. */
+    private static final String CI = "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-base.sh");
 
-    /** The script of earlier releases, which builds a second time in {@code compare} mode. */
-    private static final String RELEASED_CI = Repository.read("src/it/api/released/check-lock.sh");
+    /** The first script, which builds a second time in {@code compare} mode. */
+    private static final String FIRST_CI = Repository.read("src/it/api/released/check-lock.sh");
 
     private record Result(int status, String output) {}
 
@@ -122,8 +118,8 @@ class LockWorkflowTest {
     }
 
     @Test
-    void withTheReleasedScriptARevertFailsUntilItsFieldIsRetired() throws Exception {
-        Result reverted = run(RELEASED_CI);
+    void withTheFirstScriptARevertFailsUntilItsFieldIsRetired() throws Exception {
+        Result reverted = run(FIRST_CI);
 
         String retired = "@KafkaRetired record Retired(@KafkaField(tag = 0) String coupon) {}";
         assertNotEquals(0, reverted.status);
@@ -133,41 +129,40 @@ class LockWorkflowTest {
 
         write("String id", retired);
         assertPasses("mvn compile && git commit -qam retire");
-        assertPasses(RELEASED_CI);
+        assertPasses(FIRST_CI);
         assertEquals("", run("git status --porcelain").output);
     }
 
     @Test
-    void withTheReleasedScriptATrailerOverridesTheComparison() throws Exception {
+    void withTheFirstScriptATrailerOverridesTheComparison() throws Exception {
         assertPasses("git commit -q --allow-empty -m 'Free tag 0' -m 'Wire-Lock-Override: never deployed'");
 
-        assertPasses(RELEASED_CI);
+        assertPasses(FIRST_CI);
     }
 
     @Test
-    void withTheReleasedScriptARevertThatIsPushedToMainFails() throws Exception {
+    void withTheFirstScriptARevertThatIsPushedToMainFails() throws Exception {
         assertPasses("git update-ref refs/remotes/origin/main HEAD");
-        assertTrue(run(RELEASED_CI).output.contains("[LockFieldGone]"));
+        assertTrue(run(FIRST_CI).output.contains("[LockFieldGone]"));
 
         assertPasses("git commit -q --allow-empty -m later && git update-ref refs/remotes/origin/main HEAD");
-        assertTrue(run("BEFORE_PUSH=$(git rev-parse HEAD~2)\n" + RELEASED_CI)
-                .output
-                .contains("[LockFieldGone]"));
+        assertTrue(
+                run("BEFORE_PUSH=$(git rev-parse HEAD~2)\n" + FIRST_CI).output.contains("[LockFieldGone]"));
     }
 
     @Test
-    void withTheReleasedScriptTheFirstLockPassesWithAMessage() throws Exception {
+    void withTheFirstScriptTheFirstLockPassesWithAMessage() throws Exception {
         assertPasses("git rm -q wire.lock && git commit -qm none && git update-ref refs/remotes/origin/main HEAD");
         assertPasses("mvn compile && git add . && git commit -qm lock");
 
         assertEquals(
-                new Result(0, "This is the first wire lock, so there is nothing to compare with.\n"), run(RELEASED_CI));
+                new Result(0, "This is the first wire lock, so there is nothing to compare with.\n"), run(FIRST_CI));
     }
 
     @Test
-    void withTheReleasedScriptAShallowCloneFailsWithAMessage() throws Exception {
+    void withTheFirstScriptAShallowCloneFailsWithAMessage() throws Exception {
         Result shallow =
-                run("git clone -q --depth 1 \"file://$PWD\" \"$OUTPUT/clone\" && cd \"$OUTPUT/clone\"\n" + RELEASED_CI);
+                run("git clone -q --depth 1 \"file://$PWD\" \"$OUTPUT/clone\" && cd \"$OUTPUT/clone\"\n" + FIRST_CI);
 
         assertEquals(
                 new Result(1, "The wire lock cannot be compared in a shallow clone. Fetch the whole history.\n"),
