@@ -77,7 +77,6 @@
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-annotations</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -108,7 +107,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>@compiler-plugin.version@</version>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>org.projectlombok</groupId>
               <artifactId>lombok</artifactId>
@@ -128,7 +127,7 @@
               <artifactId>wirecord-processor</artifactId>
             </path>
           </annotationProcessorPaths>
-          <compilerArgs>
+          <compilerArgs combine.children="append">
             <arg>-Awirecord.lock=${project.basedir}/wire.lock</arg>
           </compilerArgs>
         </configuration>

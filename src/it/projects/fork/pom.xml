@@ -24,7 +24,6 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-annotations</artifactId>
       <version>${wirecord.version}</version>
-      <scope>provided</scope>
     </dependency>
   </dependencies>
 
@@ -34,7 +33,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>@compiler-plugin.version@</version>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>
@@ -43,7 +42,7 @@
           </annotationProcessorPaths>
           <failOnWarning>true</failOnWarning>
           <showWarnings>true</showWarnings>
-          <compilerArgs>
+          <compilerArgs combine.children="append">
             <arg>-Awirecord.provider=org.example.fork.Codecs</arg>
           </compilerArgs>
         </configuration>

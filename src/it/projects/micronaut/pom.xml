@@ -56,7 +56,6 @@
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-annotations</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -88,7 +87,7 @@
         <version>@compiler-plugin.version@</version>
         <configuration>
           <annotationProcessorPathsUseDepMgmt>true</annotationProcessorPathsUseDepMgmt>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>io.micronaut</groupId>
               <artifactId>micronaut-inject-java</artifactId>
@@ -102,7 +101,7 @@
               <artifactId>wirecord-processor</artifactId>
             </path>
           </annotationProcessorPaths>
-          <compilerArgs>
+          <compilerArgs combine.children="append">
             <arg>-Awirecord.lock=${project.basedir}/wire.lock</arg>
           </compilerArgs>
         </configuration>

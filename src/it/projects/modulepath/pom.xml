@@ -19,7 +19,6 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-annotations</artifactId>
       <version>${wirecord.version}</version>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -34,7 +33,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>@compiler-plugin.version@</version>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>
@@ -43,7 +42,7 @@
           </annotationProcessorPaths>
           <failOnWarning>true</failOnWarning>
           <showWarnings>true</showWarnings>
-          <compilerArgs>
+          <compilerArgs combine.children="append">
             <arg>-Xlint:all</arg>
             <arg>-Awirecord.provider=org.example.chat.Codecs</arg>
           </compilerArgs>

@@ -19,7 +19,6 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-annotations</artifactId>
       <version>${wirecord.version}</version>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -34,14 +33,14 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>@compiler-plugin.version@</version>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>
               <version>${wirecord.version}</version>
             </path>
           </annotationProcessorPaths>
-          <compilerArgs>
+          <compilerArgs combine.children="append">
             <arg>-Awirecord.provider=org.example.parcels.Codecs</arg>
           </compilerArgs>
         </configuration>

@@ -55,7 +55,6 @@
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-annotations</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -86,13 +85,13 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>@compiler-plugin.version@</version>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>
             </path>
           </annotationProcessorPaths>
-          <compilerArgs>
+          <compilerArgs combine.children="append">
             <arg>-Awirecord.lock=${project.basedir}/wire.lock</arg>
           </compilerArgs>
         </configuration>

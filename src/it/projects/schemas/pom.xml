@@ -22,7 +22,6 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-annotations</artifactId>
       <version>${wirecord.version}</version>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -49,7 +48,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>@compiler-plugin.version@</version>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>
@@ -58,7 +57,7 @@
           </annotationProcessorPaths>
           <failOnWarning>true</failOnWarning>
           <showWarnings>true</showWarnings>
-          <compilerArgs>
+          <compilerArgs combine.children="append">
             <arg>-Xlint:all</arg>
             <arg>-Awirecord.schemas=${project.basedir}/src/main/schemas</arg>
             <arg>-Awirecord.provider=org.example.parking.Codecs</arg>

@@ -35,7 +35,6 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-annotations</artifactId>
       <version>@project.version@</version>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -49,7 +48,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths>
+          <annotationProcessorPaths combine.children="append">
             <path>
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>
@@ -61,7 +60,7 @@
               <version>@lombok.version@</version>
             </path>
           </annotationProcessorPaths>
-          <compilerArgs>
+          <compilerArgs combine.children="append">
             <arg>-Awirecord.lock=${project.basedir}/wire.lock</arg>
             <arg>-Awirecord.export=${project.build.outputDirectory}/orders</arg>
           </compilerArgs>
