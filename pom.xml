@@ -33,7 +33,7 @@
 
   <properties>
     <!-- The pom that lists the remaining modules. A property, because a profile such as quick cannot remove modules. -->
-    <other.modules>src/it</other.modules>
+    <other.modules>src</other.modules>
     <maven.test.skip>false</maven.test.skip>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -447,6 +447,10 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
           <version>2.18.0</version>
+          <configuration>
+            <!-- The default writes the current time, so two builds of one commit would differ. -->
+            <updateBuildOutputTimestampPolicy>never</updateBuildOutputTimestampPolicy>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -535,6 +539,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Never active. versions:set does not resolve other.modules, but follows the modules of every profile. -->
+      <id>modules-for-versions-set</id>
+      <modules>
+        <module>src</module>
+      </modules>
+    </profile>
     <profile>
       <!-- A profile, because this project and the support module cannot depend on that module. -->
       <id>has-tests</id>

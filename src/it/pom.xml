@@ -16,27 +16,6 @@
   <name>Wirecord newcomers</name>
   <description>Projects as a newcomer has them, built against the packaged jars.</description>
 
-  <!-- The modules that are not in the root pom, so that -Pquick can leave them out. -->
-  <modules>
-    <module>../lib/bom</module>
-    <module>types</module>
-    <module>../lib/json</module>
-    <module>../web/views</module>
-    <module>../web/browser</module>
-    <module>../../explorer</module>
-    <module>../lib/net</module>
-    <module>../lib/netty</module>
-    <module>../lib/junit</module>
-    <module>../lib/flink</module>
-    <module>../lib/connect</module>
-    <module>../lib/console</module>
-    <module>api</module>
-    <module>properties</module>
-    <module>upgrade</module>
-    <module>../jmh</module>
-    <module>net</module>
-  </modules>
-
   <properties>
     <!-- What skips tests skips the projects too. -->
     <skipTests>${maven.test.skip}</skipTests>
