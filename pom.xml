@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.wirecord</groupId>
@@ -17,6 +18,20 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <!-- The publisher supplies these three. A profile cannot add them, so flattening removes those without a value. -->
+  <url>${release.url}</url>
+  <scm child.scm.url.inherit.append.path="false"
+       child.scm.connection.inherit.append.path="false"
+       child.scm.developerConnection.inherit.append.path="false">
+    <url>${release.scm}</url>
+    <connection>${release.scm.connection}</connection>
+    <developerConnection>${release.scm.connection}</developerConnection>
+  </scm>
+  <developers>
+    <developer>
+      <name>${release.developer}</name>
+    </developer>
+  </developers>
 
   <modules>
     <module>src/it/support</module>
@@ -38,6 +53,14 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+
+    <release.url/>
+    <release.scm/>
+    <release.scm.connection/>
+    <release.developer/>
+    <flattened.url>remove</flattened.url>
+    <flattened.scm>remove</flattened.scm>
+    <flattened.developers>remove</flattened.developers>
 
     <!-- Test JVMs are short-lived and share the cores: the C2 compiler took half of their CPU time, and parallel GC gains nothing.
          With C1 alone the code cache would shrink to 48 MB. -->
@@ -442,6 +465,24 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
           <version>1.7.3</version>
+          <configuration>
+            <flattenMode>ossrh</flattenMode>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+            <pomElements>
+              <url>${flattened.url}</url>
+              <scm>${flattened.scm}</scm>
+              <developers>${flattened.developers}</developers>
+            </pomElements>
+          </configuration>
+          <executions>
+            <execution>
+              <id>without-parent</id>
+              <phase>process-resources</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -658,10 +699,27 @@
       </build>
     </profile>
     <profile>
-      <!-- What a repository asks of a release: sources, documentation and signatures. -->
+      <!-- What a public repository requires: self-contained poms, sources, Javadoc and signatures. -->
       <id>release</id>
+      <properties>
+        <!-- Unpublished modules override the first, and need no Javadoc. -->
+        <maven.deploy.skip>false</maven.deploy.skip>
+        <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
+      </properties>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <!-- No flattened pom refers to this parent, which names test dependencies and unpublished modules. -->
+            <artifactId>maven-deploy-plugin</artifactId>
+            <inherited>false</inherited>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
           </plugin>
@@ -695,7 +753,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <quiet>true</quiet>
-              <doclint>none</doclint>
+              <doclint>all,-missing</doclint>
               <notimestamp>true</notimestamp>
             </configuration>
             <executions>
@@ -721,6 +779,40 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>release-url</id>
+      <activation>
+        <property>
+          <name>release.url</name>
+        </property>
+      </activation>
+      <properties>
+        <flattened.url>expand</flattened.url>
+      </properties>
+    </profile>
+    <profile>
+      <id>release-scm</id>
+      <activation>
+        <property>
+          <name>release.scm</name>
+        </property>
+      </activation>
+      <properties>
+        <flattened.scm>expand</flattened.scm>
+        <release.scm.connection>scm:git:${release.scm}</release.scm.connection>
+      </properties>
+    </profile>
+    <profile>
+      <id>release-developer</id>
+      <activation>
+        <property>
+          <name>release.developer</name>
+        </property>
+      </activation>
+      <properties>
+        <flattened.developers>expand</flattened.developers>
+      </properties>
     </profile>
   </profiles>
 </project>

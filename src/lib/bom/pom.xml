@@ -107,23 +107,13 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>without-parent</id>
-            <goals>
-              <goal>flatten</goal>
-            </goals>
-            <phase>process-resources</phase>
-            <configuration>
-              <flattenMode>bom</flattenMode>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <pomElements>
-                <dependencyManagement>interpolate</dependencyManagement>
-                <properties>remove</properties>
-              </pomElements>
-            </configuration>
-          </execution>
-        </executions>
+        <configuration>
+          <flattenMode>bom</flattenMode>
+          <pomElements>
+            <dependencyManagement>interpolate</dependencyManagement>
+            <properties>remove</properties>
+          </pomElements>
+        </configuration>
       </plugin>
     </plugins>
   </build>
