@@ -81,6 +81,7 @@
             <pomExclude>fork/pom.xml</pomExclude>
             <pomExclude>frontend/pom.xml</pomExclude>
             <pomExclude>gateway/pom.xml</pomExclude>
+            <pomExclude>gateway-cluster/pom.xml</pomExclude>
             <pomExclude>guide/pom.xml</pomExclude>
             <pomExclude>micronaut/pom.xml</pomExclude>
             <pomExclude>net/pom.xml</pomExclude>

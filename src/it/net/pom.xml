@@ -44,7 +44,7 @@
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-testing</artifactId>
     </dependency>
-    <!-- The project "gateway" starts real brokers. -->
+    <!-- The project "gateway-cluster" starts real brokers. -->
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-oracle</artifactId>
@@ -73,6 +73,7 @@
             <pomInclude>fork/pom.xml</pomInclude>
             <pomInclude>frontend/pom.xml</pomInclude>
             <pomInclude>gateway/pom.xml</pomInclude>
+            <pomInclude>gateway-cluster/pom.xml</pomInclude>
             <pomInclude>guide/pom.xml</pomInclude>
             <pomInclude>micronaut/pom.xml</pomInclude>
             <pomInclude>net/pom.xml</pomInclude>
