@@ -1,6 +1,7 @@
 package org.example;
 
 import dev.wirecord.net.filter.Filter;
+import java.io.File;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;
@@ -24,17 +25,29 @@ public final class Main {
     }
 
     public static void main(String[] args) throws NoSuchAlgorithmException {
-        // Without a trust store of its own, the gateway would accept a certificate from any public authority as a
-        // tenant's.
-        if (args.length < 2 || System.getProperty("javax.net.ssl.trustStore") == null) {
+        String trustStore = System.getProperty("javax.net.ssl.trustStore");
+        if (args.length < 2 || trustStore == null) {
             throw new IllegalArgumentException(
                     USAGE + ", with -Djavax.net.ssl.keyStore and -Djavax.net.ssl.trustStore");
         }
+        checkTrustStore(trustStore);
         List<Gateway.Route> routes =
                 Arrays.stream(args).skip(1).map(Main::route).toList();
         Gateway gateway = new Gateway(address(args[0]), routes, SSLContext.getDefault(), filters());
         Runtime.getRuntime().addShutdownHook(new Thread(gateway::close));
         System.out.println("Listening on " + gateway.bootstrapServers());
+    }
+
+    /**
+     * Rejects a trust store that the JDK would silently replace with {@code cacerts}, because any public certificate
+     * authority could then issue a tenant's certificate. {@code NONE} selects a store without a file, such as PKCS#11.
+     */
+    private static void checkTrustStore(String trustStore) {
+        File file = new File(trustStore);
+        if (!trustStore.equals("NONE") && !(file.isFile() && file.canRead())) {
+            throw new IllegalArgumentException(
+                    "javax.net.ssl.trustStore must be a readable file or NONE, but was \"" + trustStore + "\"");
+        }
     }
 
     private static Gateway.Route route(String argument) {

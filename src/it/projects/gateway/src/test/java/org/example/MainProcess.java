@@ -39,7 +39,8 @@ record MainProcess(Process process, String bootstrapServers, Path log) implement
                 Path.of("target", "classes") + File.pathSeparator + Files.readString(Path.of("target", "classpath")),
                 Main.class.getName(),
                 "127.0.0.1:0"));
-        command.addAll(1, List.of(jvmOptions));
+        // After the defaults, because the last value of a system property wins.
+        command.addAll(command.indexOf("-cp"), List.of(jvmOptions));
         routes.forEach(route -> command.add(route.brokerId() + "=0="
                 + route.broker().getHostString() + ":" + route.broker().getPort()));
         Process process =
