@@ -108,6 +108,8 @@
     <!-- The last version before 4.0 dropped what brokers older than 2.1 speak. -->
     <older-kafka.version>3.9.1</older-kafka.version>
     <parquet.version>1.17.1</parquet.version>
+    <!-- CopyablePomsTest compares the Kotlin sample with it. -->
+    <kotlin.version>2.2.20</kotlin.version>
     <!-- The version that Flink has. -->
     <kryo.version>5.6.2</kryo.version>
     <!-- The versions that kafka-clients has, as most programs get theirs from there. -->
@@ -392,6 +394,10 @@
     </resources>
     <pluginManagement>
       <plugins>
+        <plugin>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
         <plugin>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>

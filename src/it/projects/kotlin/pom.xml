@@ -8,11 +8,14 @@
   <artifactId>orders-kotlin</artifactId>
   <version>1.0</version>
 
+  <!-- Versions are spelled out, so that a copy of this directory builds. -->
   <properties>
     <kotlin.version>2.2.20</kotlin.version>
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <wirecord.version>@project.version@</wirecord.version>
+    <wirecord.version>0.1.0-SNAPSHOT</wirecord.version>
+    <lock.mode>update</lock.mode>
+    <lock.base>wire.lock</lock.base>
   </properties>
 
   <dependencies>
@@ -60,7 +63,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>@exec-plugin.version@</version>
+        <version>3.6.4</version>
         <executions>
           <execution>
             <id>generate-codecs</id>
@@ -82,6 +85,8 @@
                 <argument>-s</argument>
                 <argument>${project.build.directory}/generated-sources/wirecord</argument>
                 <argument>-Awirecord.lock=${project.basedir}/wire.lock</argument>
+                <argument>-Awirecord.lock.mode=${lock.mode}</argument>
+                <argument>-Awirecord.lock.base=${project.basedir}/${lock.base}</argument>
                 <!-- List every message class. -->
                 <argument>org.example.orders.Order</argument>
                 <argument>org.example.orders.OrderKey</argument>
@@ -109,19 +114,19 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>@compiler-plugin.version@</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>@resources-plugin.version@</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>@surefire-plugin.version@</version>
+        <version>3.6.1</version>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>@jar-plugin.version@</version>
+        <version>3.5.1</version>
       </plugin>
     </plugins>
   </build>

@@ -9,9 +9,11 @@
   <version>1.0</version>
   <description>A named module that pins Netty 4.1 with its BOM.</description>
 
+  <!-- Versions are spelled out, so that a copy of this directory builds. -->
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <older-netty.version>4.1.141.Final</older-netty.version>
   </properties>
 
   <dependencyManagement>
@@ -19,7 +21,7 @@
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
-        <version>@older-netty.version@</version>
+        <version>${older-netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -30,7 +32,7 @@
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-netty</artifactId>
-      <version>@project.version@</version>
+      <version>0.1.0-SNAPSHOT</version>
     </dependency>
   </dependencies>
 
@@ -38,16 +40,16 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>@compiler-plugin.version@</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>@resources-plugin.version@</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>@exec-plugin.version@</version>
+        <version>3.6.4</version>
         <configuration>
           <executable>${java.home}/bin/java</executable>
           <arguments>

@@ -8,10 +8,13 @@
   <artifactId>parcels</artifactId>
   <version>1.0</version>
 
+  <!-- Versions are spelled out, so that a copy of this directory builds. -->
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <wirecord.version>@project.version@</wirecord.version>
+    <wirecord.version>0.1.0-SNAPSHOT</wirecord.version>
+    <assembly-plugin.version>3.8.0</assembly-plugin.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
   </properties>
 
   <dependencies>
@@ -31,7 +34,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>@compiler-plugin.version@</version>
+        <version>3.16.0</version>
         <configuration>
           <annotationProcessorPaths combine.children="append">
             <path>
@@ -49,7 +52,7 @@
       <!-- Each of these four is a way of its own to package the program. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>@shade-plugin.version@</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <phase>package</phase>
@@ -70,7 +73,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>@assembly-plugin.version@</version>
+        <version>${assembly-plugin.version}</version>
         <executions>
           <execution>
             <phase>package</phase>
@@ -93,7 +96,7 @@
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
-        <version>@spring-boot.version@</version>
+        <version>${spring-boot.version}</version>
         <executions>
           <execution>
             <goals>
@@ -108,7 +111,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>@dependency-plugin.version@</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <phase>package</phase>
@@ -126,22 +129,22 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>@exec-plugin.version@</version>
+        <version>3.6.4</version>
         <configuration>
           <mainClass>org.example.parcels.Main</mainClass>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>@resources-plugin.version@</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>@surefire-plugin.version@</version>
+        <version>3.6.1</version>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>@jar-plugin.version@</version>
+        <version>3.5.1</version>
       </plugin>
     </plugins>
   </build>

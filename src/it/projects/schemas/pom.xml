@@ -8,13 +8,15 @@
   <artifactId>parking</artifactId>
   <version>1.0</version>
 
+  <!-- Versions are spelled out, so that a copy of this directory builds. -->
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <wirecord.version>@project.version@</wirecord.version>
+    <wirecord.version>0.1.0-SNAPSHOT</wirecord.version>
     <!-- What happens to the schemas before the build: those of a folder are put over them, and one is deleted. -->
     <edited>none</edited>
     <deleted>none</deleted>
+    <step>1</step>
   </properties>
 
   <dependencies>
@@ -37,7 +39,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <version>@kafka.version@</version>
+      <version>4.4.0</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
@@ -46,7 +48,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>@compiler-plugin.version@</version>
+        <version>3.16.0</version>
         <configuration>
           <annotationProcessorPaths combine.children="append">
             <path>
@@ -118,7 +120,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>@exec-plugin.version@</version>
+        <version>3.6.4</version>
         <executions>
           <execution>
             <phase>verify</phase>
@@ -139,15 +141,15 @@
       </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>@resources-plugin.version@</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>@surefire-plugin.version@</version>
+        <version>3.6.1</version>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>@jar-plugin.version@</version>
+        <version>3.5.1</version>
       </plugin>
     </plugins>
   </build>

@@ -37,21 +37,6 @@ class PortableCommandsTest {
                 commands.stream().filter(command -> !isPortable(command)).toList());
     }
 
-    /** The build replaces placeholders in the example projects, which hides that a reader could not build one. */
-    @Test
-    void aProjectThatReadersBuildHasNoPlaceholderOutsideItsProfiles() throws IOException {
-        List<String> projects = new ArrayList<>();
-        for (Path file : MarkdownFiles.under(Repository.path(""))) {
-            projects.addAll(Page.matches("(?m)^cd (\\S+)\nmvn ", Files.readString(file)));
-        }
-
-        assertTrue(projects.contains("src/it/projects/gateway"), projects.toString());
-        for (String project : projects) {
-            String pom = Repository.read(project + "/pom.xml").replaceAll("(?s)<profiles>.*", "");
-            assertEquals(List.of(), Page.matches("(@[\\w.-]+@)", pom), project);
-        }
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             mvn -q "-Dmaven.test.skip" -DskipTests package -pl src/jmh | true
