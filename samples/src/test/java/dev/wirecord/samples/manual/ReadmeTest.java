@@ -68,7 +68,7 @@ class ReadmeTest {
     private static void assertExcerpt(String language, Page source) {
         String whole = withoutWhitespace(source.blocks(language).get(0));
         int position = 0;
-        for (String line : README.blocks(language).get(0).lines().toList()) {
+        for (String line : String.join("\n", README.blocks(language)).lines().toList()) {
             position = whole.indexOf(withoutWhitespace(line), position);
             assertTrue(position >= 0, line);
         }
