@@ -10,7 +10,7 @@ public interface BytesForm {
      * Reads a text as a whole.
      *
      * @return nothing when the text is of another form
-     * @throws InputException when it is of this form, and has a mistake
+     * @throws dev.wirecord.explorer.input.InputException if the text has this form, but is malformed
      */
     Optional<GivenBytes> read(String text);
 }
