@@ -5,11 +5,14 @@ import java.util.Set;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
 
 /** What a compilation compiles, as opposed to what it finds on its class path. */
 final class CompiledTypes {
 
     private final Set<String> names = new HashSet<>();
+    private final Set<String> types = new HashSet<>();
     private final Set<String> latest = new HashSet<>();
 
     /** Notes what has come with a round. */
@@ -17,6 +20,7 @@ final class CompiledTypes {
         latest.clear();
         round.getRootElements().forEach(root -> latest.add(root.toString()));
         names.addAll(latest);
+        ElementFilter.typesIn(round.getRootElements()).forEach(type -> types.add(type.toString()));
     }
 
     /** Returns whether the element has come with the current round. */
@@ -26,7 +30,13 @@ final class CompiledTypes {
 
     /** Whether the element, or the top-level type around it, is compiled here. */
     boolean has(Element element) {
-        return names.contains(topLevel(element));
+        return element instanceof TypeElement ? hasType(element.toString()) : names.contains(topLevel(element));
+    }
+
+    /** Decides by name, because javac loads a type's class file to find its enclosing element, and may warn about it. */
+    private boolean hasType(String name) {
+        int dot = name.lastIndexOf('.');
+        return types.contains(name) || (dot > 0 && hasType(name.substring(0, dot)));
     }
 
     private static String topLevel(Element element) {

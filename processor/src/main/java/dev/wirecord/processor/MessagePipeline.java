@@ -84,7 +84,7 @@ final class MessagePipeline {
         if (!isMessageType(type)) {
             return Optional.empty();
         }
-        reader = new DeclarationReader(elements, types, diagnostics, type);
+        reader = new DeclarationReader(elements, types, diagnostics, type, compiled::has);
         declaration = reader.readMessage();
         records = reader.records();
         missing = reader.unresolved();
@@ -133,7 +133,8 @@ final class MessagePipeline {
     }
 
     /** Returns the event that the message is a copy of, or null. */
-    @Nullable Original original() {
+    @Nullable
+    Original original() {
         return original;
     }
 
@@ -143,7 +144,7 @@ final class MessagePipeline {
         if (DeclarationReader.isConcreteClass(type) || !isRecord(type, KafkaStruct.class, "struct")) {
             return Optional.empty();
         }
-        reader = new DeclarationReader(elements, types, diagnostics, type);
+        reader = new DeclarationReader(elements, types, diagnostics, type, compiled::has);
         StructDeclaration struct = reader.readStruct();
         unresolved = reader.isUnresolved();
         if (!unresolved) {

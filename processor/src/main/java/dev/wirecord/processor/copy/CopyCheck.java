@@ -212,7 +212,7 @@ public final class CopyCheck {
                 .filter(other -> !used.contains(other.tag()) && !isRetired(other))
                 .toList();
         List<String> names = new ArrayList<>(List.of(field.name(), declaration.component()));
-        Property property = structs.declaration().properties().get(declaration.component());
+        Property property = structs.declaration().properties(isSource).get(declaration.component());
         if (property != null) {
             names.addAll(property.jsonNames());
             names.addAll(property.aliases());

@@ -117,7 +117,8 @@ final class ClassChecks {
                 .method("set" + property, TypeNames.of(getter.getReturnType()))
                 .filter(setter -> !setter.getModifiers().contains(Modifier.PRIVATE)
                         && !getter.getModifiers().contains(Modifier.PRIVATE))
-                .filter(setter -> JsonOmission.of(hierarchy, List.of(getter, setter), field, List.of(field))
+                .filter(setter -> JsonOmission.of(
+                                context.bundles(), hierarchy, List.of(getter, setter), field, List.of(field))
                         .filter(JsonOmission::isDirect)
                         .isEmpty())
                 .ifPresent(setter -> context.report(

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -45,10 +46,15 @@ public final class DeclarationReader {
     private final StructNames names;
 
     /** Creates a reader for one message or struct. It reports cycles, and Java types that cannot be mapped to fields. */
-    public DeclarationReader(Elements elements, Types typeUtils, Diagnostics diagnostics, TypeElement root) {
+    public DeclarationReader(
+            Elements elements,
+            Types typeUtils,
+            Diagnostics diagnostics,
+            TypeElement root,
+            Predicate<Element> isCompiled) {
         this.root = root;
         this.names = new StructNames(root);
-        this.context = new ReadContext(elements, typeUtils, diagnostics, root);
+        this.context = new ReadContext(elements, typeUtils, diagnostics, root, isCompiled);
         this.message = context.message(root);
         this.versions = message.text("versions", context.isEvent() ? "1" : "");
         this.flexible = message.text("flexible", context.isEvent() ? "0+" : "none");

@@ -1,9 +1,7 @@
 package dev.wirecord.processor.declaration;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
@@ -13,11 +11,6 @@ import javax.lang.model.type.DeclaredType;
 
 /** Reads Jackson's annotations by their simple names, which covers both of its versions, and shaded copies. */
 final class JsonAnnotations {
-
-    // Reading the annotations of an annotation loads its class file. A nullness annotation often refers to JSR 305,
-    // which is rarely on the class path, and javac's warning about that would fail a build with -Werror.
-    private static final Pattern NEVER_A_BUNDLE =
-            Pattern.compile("(java|jdk|com\\.fasterxml\\.jackson)\\..*|.*(?i:null)[^.]*");
 
     private JsonAnnotations() {}
 
@@ -31,31 +24,6 @@ final class JsonAnnotations {
     /** Returns the annotations of that name on any of the elements. */
     static Stream<AnnotationMirror> all(List<Element> elements, String annotation) {
         return elements.stream().flatMap(element -> find(element, annotation).stream());
-    }
-
-    /**
-     * Returns the elements, and then the {@code @JacksonAnnotationsInside} bundles on them at any depth, whose annotations
-     * Jackson applies to the elements. Only notes may use this, because released names and codecs ignore bundles.
-     */
-    static List<Element> withBundles(List<? extends Element> elements) {
-        List<Element> all = new ArrayList<>(elements);
-        for (int i = 0; i < all.size(); i++) {
-            for (AnnotationMirror mirror : all.get(i).getAnnotationMirrors()) {
-                Element annotation = mirror.getAnnotationType().asElement();
-                if (!NEVER_A_BUNDLE.matcher(annotation.toString()).matches()
-                        && isBundle(annotation)
-                        && !all.contains(annotation)) {
-                    all.add(annotation);
-                }
-            }
-        }
-        return all;
-    }
-
-    private static boolean isBundle(Element annotation) {
-        // Jackson reads annotations by reflection.
-        return has(annotation, "JacksonAnnotationsInside")
-                && value(annotation, "Retention").filter("RUNTIME"::equals).isPresent();
     }
 
     static boolean has(Element element, String annotation) {

@@ -107,8 +107,8 @@ final class JsonNaming {
     }
 
     /** Returns the name of a property without the naming strategy. Its field is the first member. */
-    String property(List<Element> members) {
-        List<Element> annotated = JsonAnnotations.withBundles(members);
+    String property(List<Element> members, JsonBundles bundles) {
+        List<Element> annotated = bundles.addTo(members);
         return Stream.of("JsonSetter", "JsonGetter", "JsonProperty")
                 .flatMap(annotation ->
                         annotated.stream().flatMap(member -> JsonAnnotations.value(member, annotation).stream()))

@@ -37,9 +37,7 @@ final class JsonNotes {
         boolean hasJackson = context.hasType("com.fasterxml.jackson.annotation.JsonProperty");
         boolean isBean = hasJackson
                 && properties.stream().anyMatch(each -> isVisible(each) && each.omission() == null)
-                && JsonAnnotations.withBundles(
-                                ClassHierarchy.withSupertypes(type).toList())
-                        .stream()
+                && context.bundles().addTo(ClassHierarchy.withSupertypes(type).toList()).stream()
                         .noneMatch(each -> JsonAnnotations.has(each, "JsonAutoDetect"));
         for (Property property : properties) {
             if (!property.isStored()) {
@@ -100,11 +98,11 @@ final class JsonNotes {
                 || JsonNaming.beanGetter(property.members()).isPresent();
     }
 
-    private static boolean isAnnotated(List<Element> members) {
+    private boolean isAnnotated(List<Element> members) {
         List<Element> accessors = members.stream()
                 .filter(member -> member.getKind() != ElementKind.PARAMETER)
                 .toList();
-        return JsonAnnotations.withBundles(accessors).stream()
+        return context.bundles().addTo(accessors).stream()
                 .flatMap(member -> member.getAnnotationMirrors().stream())
                 .map(JsonAnnotations::name)
                 .anyMatch(name -> name.matches("Json(Property|Getter|Serialize|View|Format|Unwrapped|Value|RawValue)"));
@@ -112,11 +110,13 @@ final class JsonNotes {
 
     /** Reports the fields inside a field's value that an annotation on that field omits. */
     void checkReferrer(VariableElement referrer, TypeMirror referred) {
-        List<AnnotationMirror> mirrors =
-                JsonAnnotations.withBundles(context.property(type, referrer).members()).stream()
-                        .<AnnotationMirror>flatMap(member -> member.getAnnotationMirrors().stream())
-                        .filter(mirror -> JsonAnnotations.name(mirror).endsWith("Properties"))
-                        .toList();
+        List<AnnotationMirror> mirrors = context
+                .bundles()
+                .addTo(context.property(type, referrer).members())
+                .stream()
+                .<AnnotationMirror>flatMap(member -> member.getAnnotationMirrors().stream())
+                .filter(mirror -> JsonAnnotations.name(mirror).endsWith("Properties"))
+                .toList();
         if (mirrors.isEmpty()) {
             return;
         }
@@ -146,8 +146,7 @@ final class JsonNotes {
     /** Reports a constructor or factory method that the codec calls and Jackson does not. */
     void checkCreator(ExecutableElement chosen) {
         List<ExecutableElement> all = ClassHierarchy.creators(type);
-        List<ExecutableElement> annotated =
-                all.stream().filter(JsonNotes::isCreator).toList();
+        List<ExecutableElement> annotated = all.stream().filter(this::isCreator).toList();
         List<ExecutableElement> used = annotated.isEmpty()
                 ? all.stream().filter(each -> each.getParameters().isEmpty()).toList()
                 : annotated;
@@ -160,8 +159,8 @@ final class JsonNotes {
         }
     }
 
-    private static boolean isCreator(ExecutableElement method) {
-        return JsonAnnotations.all(JsonAnnotations.withBundles(List.of(method)), "JsonCreator")
+    private boolean isCreator(ExecutableElement method) {
+        return JsonAnnotations.all(context.bundles().addTo(List.of(method)), "JsonCreator")
                 .findFirst()
                 .map(JsonAnnotations::isEnabledCreator)
                 .orElseGet(() -> JsonAnnotations.isCreator(method));

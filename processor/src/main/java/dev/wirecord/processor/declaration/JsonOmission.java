@@ -19,31 +19,32 @@ import javax.lang.model.type.DeclaredType;
 public record JsonOmission(String annotation, boolean isDirect) {
 
     /** Finds the omission of a field, which is the first of its members. */
-    static Optional<JsonOmission> of(ClassHierarchy owner, List<Element> members, List<String> jsonNames) {
+    static Optional<JsonOmission> of(
+            JsonBundles bundles, ClassHierarchy owner, List<Element> members, List<String> jsonNames) {
         Element field = members.get(0);
         Optional<JsonOmission> ignoredType = field.asType() instanceof DeclaredType declared
-                ? JsonAnnotations.all(JsonAnnotations.withBundles(List.of(declared.asElement())), "JsonIgnoreType")
+                ? JsonAnnotations.all(bundles.addTo(List.of(declared.asElement())), "JsonIgnoreType")
                         .findFirst()
                         .filter(JsonOmission::isEnabled)
                         .map(mirror -> new JsonOmission("@JsonIgnoreType", false))
                 : Optional.empty();
-        return of(owner, members, field.getSimpleName().toString(), jsonNames).or(() -> ignoredType);
+        return of(bundles, owner, members, field.getSimpleName().toString(), jsonNames)
+                .or(() -> ignoredType);
     }
 
     /** Finds the omission of a property that may have no field. */
-    static Optional<JsonOmission> of(ClassHierarchy owner, List<Element> members, String name, List<String> jsonNames) {
-        Stream<JsonOmission> own = JsonAnnotations.withBundles(members).stream()
+    static Optional<JsonOmission> of(
+            JsonBundles bundles, ClassHierarchy owner, List<Element> members, String name, List<String> jsonNames) {
+        Stream<JsonOmission> own = bundles.addTo(members).stream()
                 .flatMap(member -> member.getAnnotationMirrors().stream()
                         .filter(JsonOmission::omitsMember)
                         .map(mirror -> of(member, mirror, owner.declares(member))));
-        Stream<JsonOmission> listed =
-                JsonAnnotations.withBundles(
-                                ClassHierarchy.withSupertypes(owner.type()).toList())
-                        .stream()
-                        .flatMap(type -> type.getAnnotationMirrors().stream()
-                                .filter(mirror -> ignores(mirror, name) || omitsProperty(mirror, jsonNames))
-                                .map(mirror ->
-                                        of(type, mirror, owner.classes().contains(type) && ignores(mirror, name))));
+        Stream<JsonOmission> listed = bundles
+                .addTo(ClassHierarchy.withSupertypes(owner.type()).toList())
+                .stream()
+                .flatMap(type -> type.getAnnotationMirrors().stream()
+                        .filter(mirror -> ignores(mirror, name) || omitsProperty(mirror, jsonNames))
+                        .map(mirror -> of(type, mirror, owner.classes().contains(type) && ignores(mirror, name))));
         return Stream.concat(own, listed).min(Comparator.comparing(omission -> !omission.isDirect));
     }
 

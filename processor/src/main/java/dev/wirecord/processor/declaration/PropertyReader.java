@@ -22,11 +22,13 @@ final class PropertyReader {
 
     private final ClassHierarchy hierarchy;
     private final JsonNaming naming;
+    private final JsonBundles bundles;
     private final Map<Signature, List<ExecutableElement>> methods = new HashMap<>();
     private final Map<Signature, List<VariableElement>> claims = new HashMap<>();
     private final Map<String, List<VariableElement>> parameters = new HashMap<>();
 
-    private PropertyReader(TypeElement type) {
+    private PropertyReader(TypeElement type, JsonBundles bundles) {
+        this.bundles = bundles;
         hierarchy = ClassHierarchy.of(type);
         naming = new JsonNaming(type);
         for (TypeElement each : ClassHierarchy.withSupertypes(type).toList()) {
@@ -44,8 +46,8 @@ final class PropertyReader {
     }
 
     /** Returns the properties of a type by their fields, including inherited and transient ones. */
-    static Map<Element, Property> read(TypeElement type) {
-        PropertyReader reader = new PropertyReader(type);
+    static Map<Element, Property> read(TypeElement type, JsonBundles bundles) {
+        PropertyReader reader = new PropertyReader(type, bundles);
         Map<Element, Property> properties = new LinkedHashMap<>();
         reader.hierarchy.fields().forEach(field -> properties.put(field, reader.property(field)));
         return properties;
@@ -91,13 +93,13 @@ final class PropertyReader {
                 rivals,
                 members,
                 storedName(field, members),
-                naming.property(members),
+                naming.property(members, bundles),
                 jsonNames,
                 JsonAnnotations.all(members, "JsonAlias")
                         .flatMap(alias -> JsonAnnotations.texts(alias, "value").stream())
                         .distinct()
                         .toList(),
-                JsonOmission.of(hierarchy, members, jsonNames).orElse(null));
+                JsonOmission.of(bundles, hierarchy, members, jsonNames).orElse(null));
     }
 
     /** Derives the name that decides the tag. It is part of the stored format, so it must never change. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.annotation.processing.Generated;
@@ -38,6 +39,7 @@ final class ReadContext {
     private final Types types;
     private final Diagnostics diagnostics;
     private final TypeElement root;
+    private final JsonBundles bundles;
     private final Set<TypeElement> open = new HashSet<>();
     private final Set<TypeElement> lombokClasses = new HashSet<>();
     private final Set<TypeElement> lombokAdapters = new HashSet<>();
@@ -47,7 +49,9 @@ final class ReadContext {
     private final Deque<Element> path = new ArrayDeque<>();
     private final List<Unresolved> unresolved = new ArrayList<>();
 
-    ReadContext(Elements elements, Types types, Diagnostics diagnostics, TypeElement root) {
+    ReadContext(
+            Elements elements, Types types, Diagnostics diagnostics, TypeElement root, Predicate<Element> isCompiled) {
+        this.bundles = new JsonBundles(isCompiled);
         this.types = types;
         this.elements = elements;
         this.diagnostics = diagnostics;
@@ -80,6 +84,10 @@ final class ReadContext {
         return elements;
     }
 
+    JsonBundles bundles() {
+        return bundles;
+    }
+
     Types types() {
         return types;
     }
@@ -96,7 +104,7 @@ final class ReadContext {
 
     /** Returns the properties of a record or class by their fields. */
     Map<Element, Property> properties(TypeElement type) {
-        return properties.computeIfAbsent(type, PropertyReader::read);
+        return properties.computeIfAbsent(type, any -> PropertyReader.read(type, bundles));
     }
 
     /** Returns the property of an instance field that a record or class declares or inherits. */

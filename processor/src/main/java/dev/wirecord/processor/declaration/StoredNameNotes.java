@@ -26,7 +26,7 @@ final class StoredNameNotes {
             return;
         }
         String annotation = "@KafkaField(name = \"%s\")";
-        boolean isUnwrapped = JsonAnnotations.all(JsonAnnotations.withBundles(property.members()), "JsonUnwrapped")
+        boolean isUnwrapped = JsonAnnotations.all(context.bundles().addTo(property.members()), "JsonUnwrapped")
                 .anyMatch(mirror -> !JsonAnnotations.texts(mirror, "enabled").contains("false"));
         if (isUnwrapped) {
             context.report(
@@ -46,7 +46,7 @@ final class StoredNameNotes {
             return;
         }
         String stored = type.getSimpleName().toString();
-        List<String> names = new JsonNaming(type).annotatedTypeNames(JsonAnnotations::withBundles);
+        List<String> names = new JsonNaming(type).annotatedTypeNames(context.bundles()::addTo);
         if (!names.isEmpty() && DerivedTags.of(names.get(0)) != DerivedTags.of(stored)) {
             String advised = TypeNames.kafkaName(TypeNames.fromJson(names.get(0)));
             report(context, type, stored, names.get(0), "@KafkaStruct(name = \"%s\")", advised);
@@ -58,15 +58,14 @@ final class StoredNameNotes {
                 .filter(each -> !context.annotation(each, KafkaName.class).isPresent())
                 .toList();
         boolean hasValue = ClassHierarchy.withSupertypes(type)
-                .flatMap(each ->
-                        JsonAnnotations.all(JsonAnnotations.withBundles(each.getEnclosedElements()), "JsonValue"))
+                .flatMap(each -> JsonAnnotations.all(context.bundles().addTo(each.getEnclosedElements()), "JsonValue"))
                 .anyMatch(mirror -> !JsonAnnotations.texts(mirror, "value").contains("false"));
         if (hasValue && !unnamed.isEmpty()) {
             context.report(SourceAnchor.at(type), TypeProblem.BY_NAME_JSON_VALUE, type.getSimpleName(), "@JsonValue");
             return;
         }
         if (isWrittenByToString(context, type)
-                && unnamed.stream().anyMatch(each -> jsonName(each).isEmpty())) {
+                && unnamed.stream().anyMatch(each -> jsonName(context, each).isEmpty())) {
             context.report(
                     SourceAnchor.at(type),
                     TypeProblem.BY_NAME_JSON_VALUE,
@@ -75,7 +74,7 @@ final class StoredNameNotes {
         }
         for (Element constant : unnamed) {
             String stored = constant.getSimpleName().toString();
-            String json = jsonName(constant).orElse(stored);
+            String json = jsonName(context, constant).orElse(stored);
             String word = json.replaceAll("\\P{javaJavaIdentifierPart}|\\p{javaIdentifierIgnorable}", "_");
             String advised = SourceVersion.isIdentifier(word) ? word : "_" + word;
             if (!advised.equals(stored)) {
@@ -92,8 +91,8 @@ final class StoredNameNotes {
                 && context.hasType("tools.jackson.databind.ObjectMapper");
     }
 
-    private static Optional<String> jsonName(Element constant) {
-        return JsonAnnotations.withBundles(List.of(constant)).stream()
+    private static Optional<String> jsonName(ReadContext context, Element constant) {
+        return context.bundles().addTo(List.of(constant)).stream()
                 .flatMap(each -> JsonAnnotations.value(each, "JsonProperty").stream())
                 .findFirst();
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
@@ -56,10 +57,12 @@ public record StructDeclaration(
     }
 
     /** Reads the properties of the record or class by their Java names; empty for a struct without a Java type. */
-    public Map<String, Property> properties() {
+    public Map<String, Property> properties(Predicate<Element> isCompiled) {
         Map<String, Property> byName = new HashMap<>();
         if (element != null && !synthetic) {
-            PropertyReader.read(element).values().forEach(property -> byName.putIfAbsent(property.name(), property));
+            PropertyReader.read(element, new JsonBundles(isCompiled))
+                    .values()
+                    .forEach(property -> byName.putIfAbsent(property.name(), property));
         }
         return byName;
     }

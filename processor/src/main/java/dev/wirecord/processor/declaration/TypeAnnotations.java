@@ -127,7 +127,8 @@ public final class TypeAnnotations {
 
     private Diagnostics checkType(TypeElement type) {
         Diagnostics diagnostics = new Diagnostics();
-        ReadContext context = new ReadContext(elements, typeUtils, diagnostics, type);
+        // Bundles matter only for the notes of an event, which is read separately.
+        ReadContext context = new ReadContext(elements, typeUtils, diagnostics, type, any -> false);
         switch (type.getKind()) {
             case ENUM -> new EnumReader(context, type).check(SourceAnchor.at(type));
             case RECORD -> new WrapperReader(context, type).check();

@@ -118,15 +118,17 @@ class JacksonNotesTest extends LockFixture {
         Workspace library = new Workspace(classes).with(jacksonAnnotations());
         assertCompiles(library, Sources.source("lib.User", """
                 import com.fasterxml.jackson.annotation.*; import java.lang.annotation.*;
-                public class User {
-                    @Nullable @Missing public String name;
-                    @Secret public String password;
+                @JsonIncludeProperties("name") public class User {
+                    @Nullable @Described @Marks.Nested @Missing public String name;
+                    public String password;
+                    %s @JsonIgnore public @interface Secret {}
                 }
                 enum When { MAYBE }
                 @interface Nonnull { When when(); }
                 @interface Missing {}
                 @Nonnull(when = When.MAYBE) @interface Nullable {}
-                %s @JsonIgnore @interface Secret {}
+                @Nonnull(when = When.MAYBE) @interface Described {}
+                @Nonnull(when = When.MAYBE) class Marks { @Nonnull(when = When.MAYBE) @interface Nested {} }
                 """.formatted(BUNDLE)));
         for (String name : List.of("When", "Nonnull", "Missing")) {
             Files.delete(classes.resolve("lib/" + name + ".class"));
@@ -134,6 +136,10 @@ class JacksonNotesTest extends LockFixture {
 
         assertNote(
                 "password of User", withJackson().with(library).compile(event("record Event(lib.User user) {}", "")));
+        Files.delete(lock());
+        assertNote(
+                "@JsonIgnore in @Secret",
+                withJackson().with(library).compile(event("record Event(@lib.User.Secret String pin) {}", "")));
     }
 
     @Test
