@@ -87,13 +87,13 @@ public final class VersionedCodec<T> {
 
     /**
      * Reads a body from the buffer's position, and moves the position to the end of the body; if that fails, the
-     * position does not move. Byte and records components are slices of the buffer's array, or of a copy if the buffer
+     * position does not move. Byte and records components are slices of the buffer's array, or copies if the buffer
      * has no array.
      *
      * @throws MalformedMessageException when the bytes are not a body of this message
      */
     public T decode(ByteBuffer bytes) {
-        Input in = Input.of(bytes, ReadProfile.STRICT, ReadLimits.DEFAULT);
+        Input in = Input.ofFirstMessage(bytes, ReadLimits.DEFAULT);
         T message = codec.readBody(in, version);
         bytes.position(bytes.position() + in.offset());
         return message;

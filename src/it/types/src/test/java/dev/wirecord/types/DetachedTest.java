@@ -14,9 +14,13 @@ import dev.wirecord.support.Allocation;
 import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DetachedTest {
 
@@ -62,6 +66,56 @@ class DetachedTest {
         byte[] encoded = CODEC.encodeWithVersion(parcel("x".repeat(30_000)), 0);
 
         Allocation.assertBelow(35_000, () -> CODEC.decodeDetached(encoded, 0, encoded.length));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noComponentSharesALargeBufferWithoutAnArray(boolean isDirect) {
+        byte[] body = CODEC.at(0).encode(parcel("box"));
+        int count = 100;
+        int size = count * body.length;
+        ByteBuffer memory = isDirect ? ByteBuffer.allocateDirect(size) : ByteBuffer.allocate(size);
+        while (memory.hasRemaining()) {
+            memory.put(body);
+        }
+        ByteBuffer bodies = (isDirect ? memory.duplicate() : memory.asReadOnlyBuffer())
+                .flip()
+                .order(ByteOrder.LITTLE_ENDIAN);
+
+        List<Parcel> decoded =
+                Stream.generate(() -> CODEC.at(0).decode(bodies)).limit(count).toList();
+        memory.put(0, new byte[size]);
+
+        assertEquals(size, bodies.position());
+        decoded.forEach(parcel -> assertArrayEquals(body, CODEC.at(0).encode(parcel)));
+    }
+
+    @Test
+    void theRestOfABufferIsNotCopied() {
+        ByteBuffer bodies =
+                ByteBuffer.allocateDirect(1_000_000).put(0, CODEC.at(0).encode(parcel("box")));
+
+        Allocation.assertBelow(5_000, () -> CODEC.at(0).decode(bodies.rewind()));
+    }
+
+    @Test
+    void aTruncatedBodyFailsInALargeBufferAsInAnArray() {
+        byte[] body = CODEC.at(0).encode(parcel("x".repeat(600)));
+
+        for (int length = 0; length < body.length; length++) {
+            byte[] array = Arrays.copyOf(body, length);
+            ByteBuffer buffer = ByteBuffer.wrap(surround(body), OFFSET, length).asReadOnlyBuffer();
+            assertEquals(
+                    assertThrows(
+                                    MalformedMessageException.class,
+                                    () -> CODEC.at(0).decode(array))
+                            .getMessage(),
+                    assertThrows(
+                                    MalformedMessageException.class,
+                                    () -> CODEC.at(0).decode(buffer))
+                            .getMessage());
+            assertEquals(OFFSET, buffer.position());
+        }
     }
 
     private static Parcel parcel(String name) {
