@@ -1,6 +1,7 @@
 package dev.wirecord.serde;
 
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.logical.Events;
 import dev.wirecord.schema.Versions;
 import java.util.Objects;
@@ -107,7 +108,8 @@ final class ValueEncoder<T> {
      * Returns an encoder for the value, or null if it has another class. With Spring Boot's devtools, a class exists in
      * two loaders, and the configs may have named the other one.
      */
-    @Nullable ValueEncoder<T> forClassOf(T value) {
+    @Nullable
+    ValueEncoder<T> forClassOf(T value) {
         return recordType().isInstance(value)
                 ? this
                 : reloaded.get(value.getClass()).orElse(null);
@@ -123,6 +125,22 @@ final class ValueEncoder<T> {
             isUncheckedCopy = false;
             UnstoredFields.warnIfCopyDropsFields(codec);
         }
-        return codec.encodeWithVersion(value, versionChoice == null ? fixedVersion : versionChoice.applyAsInt(value));
+        return versionChoice == null
+                ? codec.encodeWithVersion(value, fixedVersion)
+                : encodeFrom(value, versionChoice.applyAsInt(value));
+    }
+
+    /** Encodes in the chosen version, or in a higher one if another thread has set a newer field since the choice. */
+    private byte[] encodeFrom(T value, int version) {
+        try {
+            return codec.encodeWithVersion(value, version);
+        } catch (UnsupportedVersionException first) {
+            try {
+                Versions higher = parseRange(versions).intersect(Versions.from(version + 1));
+                return encodeFrom(value, codec.lowestVersionIn(higher).applyAsInt(value));
+            } catch (RuntimeException noHigherVersionFits) {
+                throw first;
+            }
+        }
     }
 }
