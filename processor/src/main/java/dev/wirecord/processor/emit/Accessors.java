@@ -55,7 +55,7 @@ final class Accessors {
         CodeBlock value =
                 field.isSelf() ? CodeBlock.of("$N", record) : Instances.read(owner(field), record, field.component());
         if (field.declared().isPrimitive() && !field.isPrimitive()) {
-            return CodeBlock.of("$T.valueOf($L)", field.javaType(), value);
+            return CodeBlock.of("$T.valueOf($L)", field.javaType().withoutAnnotations(), value);
         }
         if (!field.isNullAsDefault()) {
             return value;

@@ -34,6 +34,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
+import org.jspecify.annotations.Nullable;
 
 /** A directory in which one module of a {@link Project} is compiled as Maven does, with its earlier output on the class path. */
 final class Checkout {
@@ -102,6 +103,7 @@ final class Checkout {
     Build compile(JavaCompiler compiler, StandardJavaFileManager files, Collection<String> sources) throws IOException {
         List<File> classPath = new ArrayList<>(Compilations.CLASS_PATH);
         classPath.add(Compilations.home(JsonProperty.class));
+        classPath.add(Compilations.home(Nullable.class));
         Stream.concat(Stream.of(this), dependencies.stream())
                 .forEach(each -> classPath.add(each.root.resolve("classes").toFile()));
         files.setLocation(StandardLocation.CLASS_PATH, classPath);

@@ -49,6 +49,12 @@ enum Slip {
             "@dev.wirecord.annotation.KafkaStruct(name = \"Renamed\") ",
             "@dev.wirecord.annotation.KafkaUnknown ",
             "@dev.wirecord.annotation.KafkaValue "),
+    // Unlike other annotations, this one becomes a part of the type, which generated code repeats.
+    ADD_NULLABLE(
+            ".java",
+            "(?<![.\\w]|(?:import|package|return|throws) )(?=(?:boolean|byte|short|int|long|float|double|[A-Z]\\w*)"
+                    + "(?:<[\\w<>, ]*>|\\[])? [a-z]\\w*[,;)])",
+            "@org.jspecify.annotations.Nullable "),
     ADD_ATTRIBUTE(
             ".java",
             "(?<=@Kafka(?:Message|Event|Field|Struct)\\()",
@@ -150,5 +156,14 @@ enum Slip {
         // The hash would reject most edits of a lock, and its own error advises deleting it.
         return Optional.of(
                 project.with(path, path.equals(Project.LOCK) ? changed.replaceAll("(?m)^ *hash .*\n", "") : changed));
+    }
+
+    /** Returns the project with the first form of this slip at every place in the application. */
+    Project applyEverywhere(Project project) {
+        Project changed = project;
+        for (String path : project.paths(Project.APP)) {
+            changed = changed.with(path, pattern.matcher(project.text(path)).replaceAll(replacements.get(0)));
+        }
+        return changed;
     }
 }

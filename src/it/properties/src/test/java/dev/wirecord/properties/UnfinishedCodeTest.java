@@ -2,6 +2,7 @@ package dev.wirecord.properties;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecRegistry;
@@ -23,6 +24,8 @@ import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * After any {@link Slip}, and without any jar, a build either gives every message a working codec, or fails with an error
@@ -46,6 +49,24 @@ class UnfinishedCodeTest {
     @Test
     void ecjEndsInCodecsOrAnError() {
         check(new EclipseCompiler());
+    }
+
+    /** Covers every kind of field, which a few random slips do not. */
+    @ParameterizedTest
+    @FieldSource("PROJECTS")
+    void nullableOnEveryFieldCompiles(String name) throws IOException, ClassNotFoundException {
+        Project project = Slip.ADD_NULLABLE.applyEverywhere(Project.read(name));
+        assertNotEquals(Project.read(name), project);
+        List<Checkout> libraries = compileLibraries(project);
+        for (JavaCompiler compiler : List.of(ToolProvider.getSystemJavaCompiler(), new EclipseCompiler())) {
+            Checkout checkout = new Checkout(directory, libraries);
+            checkout.write(project);
+            try (StandardJavaFileManager files = compiler.getStandardFileManager(null, Locale.ROOT, UTF_8)) {
+                Build build = checkout.compile(compiler, files, project.paths(Project.APP));
+                assertTrue(build.isSuccessful(), build.log());
+                check(build, checkout, libraries);
+            }
+        }
     }
 
     private void check(JavaCompiler compiler) {
