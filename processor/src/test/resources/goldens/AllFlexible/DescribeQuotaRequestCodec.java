@@ -15,6 +15,7 @@ import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.type.ObjectList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import javax.annotation.processing.Generated;
@@ -73,8 +74,9 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         requireRepresentable(out, message, version);
         at = out.putCompactString(at, message.groupId());
         if (version >= 1) {
-            at = out.putCompactArrayLength(at, message.clients());
-            at = ArrayWriter.putUuidList(out, at, message.clients());
+            var wireClients = message.clients();
+            requireNonNull(wireClients, "clients");
+            at = putCompactUuidList(out, at, wireClients);
         }
         return out.putNoTaggedFields(at);
     }
@@ -107,6 +109,23 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
             return 1;
         }
         return version;
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putCompactUuidList(Output out, int at, List<UUID> values) {
+        if (values == null) {
+            return out.putCompactLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putCompactLength(at, size);
+        int end = ArrayWriter.putUuidList(out, start, values);
+        if (end - start == size * 16L) {
+            return end;
+        }
+        List<UUID> copy = new ArrayList<>(values);
+        return ArrayWriter.putUuidList(out, out.putCompactLength(at, copy.size()), copy);
     }
 
     @Override

@@ -118,9 +118,10 @@ public final class ParcelCodec extends MessageCodec<Parcel> {
         if (anyUnknown) {
             at = unknown.put(out, at, /* known= */ 635164, /* first= */ 635165, /* last= */ 659363);
         }
-        if (message.stops() != null) {
+        var wireStops = message.stops();
+        if (wireStops != null) {
             int start = at = out.beginTaggedField(at, /* tag= */ 659364);
-            at = ArrayWriter.putCompactStringList(out, at, message.stops());
+            at = ArrayWriter.putCompactStringList(out, at, wireStops);
             at = out.endTaggedField(start, at);
         }
         at = unknown.put(out, at, /* known= */ 659364, /* first= */ 659365, /* last= */ -1);

@@ -15,6 +15,7 @@ import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import javax.annotation.processing.Generated;
 
@@ -76,13 +77,19 @@ public final class QuotaUploadCodec extends MessageCodec<QuotaUpload> {
 
     private static int writeVersion0(Output out, int at, QuotaUpload message, int version) {
         requireRepresentable(message, version);
-        at = out.putBytes(at, message.token());
-        at = out.putBytes(at, message.metadata());
+        var wireToken = message.token();
+        requireNonNull(wireToken, "token");
+        at = out.putBytes(at, wireToken);
+        var wireMetadata = message.metadata();
+        requireNonNull(wireMetadata, "metadata");
+        at = out.putBytes(at, wireMetadata);
         at = out.putBytes(at, message.signature());
-        at = out.putArrayLength(at, message.chunks());
-        at = ArrayWriter.putByteBufferList(out, at, message.chunks());
-        at = out.putArrayLength(at, message.digests());
-        at = ArrayWriter.putByteArrayList(out, at, message.digests());
+        var wireChunks = message.chunks();
+        requireNonNull(wireChunks, "chunks");
+        at = putByteBufferList(out, at, wireChunks);
+        var wireDigests = message.digests();
+        requireNonNull(wireDigests, "digests");
+        at = putByteArrayList(out, at, wireDigests);
         at = out.putRecords(at, message.batches());
         return at;
     }
@@ -103,13 +110,19 @@ public final class QuotaUploadCodec extends MessageCodec<QuotaUpload> {
 
     private static int writeVersion1(Output out, int at, QuotaUpload message, int version) {
         requireRepresentable(message, version);
-        at = out.putCompactBytes(at, message.token());
-        at = out.putCompactBytes(at, message.metadata());
+        var wireToken = message.token();
+        requireNonNull(wireToken, "token");
+        at = out.putCompactBytes(at, wireToken);
+        var wireMetadata = message.metadata();
+        requireNonNull(wireMetadata, "metadata");
+        at = out.putCompactBytes(at, wireMetadata);
         at = out.putCompactBytes(at, message.signature());
-        at = out.putCompactArrayLength(at, message.chunks());
-        at = ArrayWriter.putCompactByteBufferList(out, at, message.chunks());
-        at = out.putCompactArrayLength(at, message.digests());
-        at = ArrayWriter.putCompactByteArrayList(out, at, message.digests());
+        var wireChunks = message.chunks();
+        requireNonNull(wireChunks, "chunks");
+        at = putCompactByteBufferList(out, at, wireChunks);
+        var wireDigests = message.digests();
+        requireNonNull(wireDigests, "digests");
+        at = putCompactByteArrayList(out, at, wireDigests);
         at = out.putCompactRecords(at, message.batches());
         at = out.putCompactBytes(at, message.raw());
         return out.putNoTaggedFields(at);
@@ -139,6 +152,50 @@ public final class QuotaUploadCodec extends MessageCodec<QuotaUpload> {
             return 1;
         }
         return version;
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putByteArrayList(Output out, int at, List<byte[]> values) {
+        if (values == null) {
+            return out.putLength(at, -1);
+        }
+        List<byte[]> copy = new ArrayList<>(values);
+        return ArrayWriter.putByteArrayList(out, out.putLength(at, copy.size()), copy);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putByteBufferList(Output out, int at, List<ByteBuffer> values) {
+        if (values == null) {
+            return out.putLength(at, -1);
+        }
+        List<ByteBuffer> copy = new ArrayList<>(values);
+        return ArrayWriter.putByteBufferList(out, out.putLength(at, copy.size()), copy);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putCompactByteArrayList(Output out, int at, List<byte[]> values) {
+        if (values == null) {
+            return out.putCompactLength(at, -1);
+        }
+        List<byte[]> copy = new ArrayList<>(values);
+        return ArrayWriter.putCompactByteArrayList(out, out.putCompactLength(at, copy.size()), copy);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putCompactByteBufferList(Output out, int at, List<ByteBuffer> values) {
+        if (values == null) {
+            return out.putCompactLength(at, -1);
+        }
+        List<ByteBuffer> copy = new ArrayList<>(values);
+        return ArrayWriter.putCompactByteBufferList(out, out.putCompactLength(at, copy.size()), copy);
     }
 
     @Override

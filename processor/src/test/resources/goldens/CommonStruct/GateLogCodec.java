@@ -74,7 +74,9 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
     private static int writeVersions0To1(Output out, int at, GateLog message, int version) {
         requireRepresentable(out, message);
         at = writeGateVersions0To1(out, at, message.gate(), version);
-        at = writeCarArrayVersions0To1(out, at, message.cars());
+        var wireCars = message.cars();
+        requireNonNull(wireCars, "cars");
+        at = writeCarArrayVersions0To1(out, at, wireCars);
         return at;
     }
 
@@ -88,7 +90,9 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
     private static int writeVersion2(Output out, int at, GateLog message, int version) {
         requireRepresentable(out, message);
         at = writeGateVersion2(out, at, message.gate(), version);
-        at = writeCarArrayVersion2(out, at, message.cars());
+        var wireCars = message.cars();
+        requireNonNull(wireCars, "cars");
+        at = writeCarArrayVersion2(out, at, wireCars);
         return out.putNoTaggedFields(at);
     }
 
@@ -114,7 +118,9 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
         if (version >= 1) {
             at = out.putString(at, gate.street());
         }
-        at = writeCarArrayVersions0To1(out, at, gate.cars());
+        var wireCars = gate.cars();
+        requireNonNull(wireCars, "cars");
+        at = writeCarArrayVersions0To1(out, at, wireCars);
         return at;
     }
 
@@ -127,7 +133,9 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
     private static int writeGateVersion2(Output out, int at, GateLog.Gate gate, int version) {
         requireGateRepresentable(out, gate, version);
         at = out.putString(at, gate.street());
-        at = writeCarArrayVersion2Classic(out, at, gate.cars());
+        var wireCars = gate.cars();
+        requireNonNull(wireCars, "cars");
+        at = writeCarArrayVersion2Classic(out, at, wireCars);
         return at;
     }
 
@@ -161,8 +169,9 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
 
     private static int writeCarArrayVersions0To1(Output out, int at, List<GateLog.Car> array) {
         List<GateLog.Car> elements = indexed(array);
-        at = out.putLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putLength(at, size);
+        for (int i = 0; i < size; i++) {
             GateLog.Car car = elements.get(i);
             requireCarRepresentable(out, car);
             at = out.putString(at, car.plate());
@@ -185,8 +194,9 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
 
     private static int writeCarArrayVersion2(Output out, int at, List<GateLog.Car> array) {
         List<GateLog.Car> elements = indexed(array);
-        at = out.putCompactLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putCompactLength(at, size);
+        for (int i = 0; i < size; i++) {
             GateLog.Car car = elements.get(i);
             requireCarRepresentable(out, car);
             at = out.putCompactString(at, car.plate());
@@ -197,8 +207,9 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
 
     private static int writeCarArrayVersion2Classic(Output out, int at, List<GateLog.Car> array) {
         List<GateLog.Car> elements = indexed(array);
-        at = out.putLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putLength(at, size);
+        for (int i = 0; i < size; i++) {
             GateLog.Car car = elements.get(i);
             requireCarRepresentable(out, car);
             at = out.putCompactString(at, car.plate());

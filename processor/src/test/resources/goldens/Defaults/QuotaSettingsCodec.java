@@ -142,21 +142,26 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
             at = out.putUuid(at, message.zone());
         }
         if (version >= 1) {
-            at = ArrayWriter.putStringList(out, at, message.topics());
+            var wireTopics = message.topics();
+            requireNonNull(wireTopics, "topics");
+            at = ArrayWriter.putStringList(out, at, wireTopics);
         }
         if (version >= 1) {
             at = ArrayWriter.putStringList(out, at, message.hosts());
         }
         if (version >= 1) {
-            at = out.putBytes(at, message.salt());
+            var wireSalt = message.salt();
+            requireNonNull(wireSalt, "salt");
+            at = out.putBytes(at, wireSalt);
         }
         if (version >= 1) {
             at = writeWindowVersion1(out, at, message.window());
         }
         if (version >= 1) {
-            at = out.putStructMarker(at, message.fallback() != null);
-            if (message.fallback() != null) {
-                at = writeWindowVersion1(out, at, message.fallback());
+            var wireFallback = message.fallback();
+            at = out.putStructMarker(at, wireFallback != null);
+            if (wireFallback != null) {
+                at = writeWindowVersion1(out, at, wireFallback);
             }
         }
         return at;

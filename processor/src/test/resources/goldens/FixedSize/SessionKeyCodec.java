@@ -123,6 +123,7 @@ public final class SessionKeyCodec extends MessageCodec<SessionKey> {
     }
 
     private static long encodeStart(Instant value) {
+        requireNonNull(value, "start");
         try {
             return Conversions.toMillis(value);
         } catch (RuntimeException e) {

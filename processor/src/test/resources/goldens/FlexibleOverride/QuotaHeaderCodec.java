@@ -87,9 +87,13 @@ public final class QuotaHeaderCodec extends MessageCodec<QuotaHeader> {
         at = out.putInt32(at, message.correlationId());
         at = out.putNullableString(at, message.clientId());
         if (version == 2) {
-            at = out.putCompactBytes(at, message.token());
+            var wireToken = message.token();
+            requireNonNull(wireToken, "token");
+            at = out.putCompactBytes(at, wireToken);
         } else if (version == 1) {
-            at = out.putBytes(at, message.token());
+            var wireToken = message.token();
+            requireNonNull(wireToken, "token");
+            at = out.putBytes(at, wireToken);
         }
         return out.putNoTaggedFields(at);
     }

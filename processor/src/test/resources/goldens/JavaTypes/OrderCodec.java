@@ -263,8 +263,9 @@ public final class OrderCodec extends MessageCodec<Order> {
     private static int writeQuantitiesEntryArrayVersions0To1(Output out, int at,
             List<QuantitiesEntryStruct> array) {
         List<QuantitiesEntryStruct> elements = indexed(array);
-        at = out.putCompactLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putCompactLength(at, size);
+        for (int i = 0; i < size; i++) {
             QuantitiesEntryStruct quantitiesEntry = elements.get(i);
             at = out.putCompactString(at, quantitiesEntry.key());
             at = out.putInt32(at, quantitiesEntry.value());
@@ -318,6 +319,7 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static UUID encodeId(Order.OrderId value) {
+        requireNonNull(value, "id");
         try {
             return Objects.requireNonNull(value.value(), "OrderId.value returned null");
         } catch (RuntimeException e) {
@@ -326,6 +328,7 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static byte encodeStatus(Order.Status value) {
+        requireNonNull(value, "status");
         try {
             return statusToWire(value);
         } catch (RuntimeException e) {
@@ -334,6 +337,7 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static long encodePlacedAt(Instant value) {
+        requireNonNull(value, "placedAt");
         try {
             return Conversions.toMillis(value);
         } catch (RuntimeException e) {
@@ -342,6 +346,7 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static List<QuantitiesEntryStruct> encodeQuantities(Map<String, Integer> value) {
+        requireNonNull(value, "quantities");
         try {
             return stringMapToWire(value);
         } catch (RuntimeException e) {
@@ -350,6 +355,7 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static String encodeNote(Optional<String> value) {
+        requireNonNull(value, "note");
         try {
             return value.isEmpty() ? null : value.orElseThrow();
         } catch (RuntimeException e) {
@@ -358,6 +364,7 @@ public final class OrderCodec extends MessageCodec<Order> {
     }
 
     private static Order.Payment encodePayment(Optional<Order.Payment> value) {
+        requireNonNull(value, "payment");
         try {
             return value.isEmpty() ? null : value.orElseThrow();
         } catch (RuntimeException e) {

@@ -66,7 +66,9 @@ public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest
 
     private static int writeVersion0(Output out, int at, AlterQuotaRequest message) {
         requireRepresentable(message);
-        at = writeEntryArrayVersion0(out, at, message.entries());
+        var wireEntries = message.entries();
+        requireNonNull(wireEntries, "entries");
+        at = writeEntryArrayVersion0(out, at, wireEntries);
         return at;
     }
 
@@ -79,7 +81,9 @@ public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest
 
     private static int writeVersion1(Output out, int at, AlterQuotaRequest message) {
         requireRepresentable(message);
-        at = writeEntryArrayVersion1(out, at, message.entries());
+        var wireEntries = message.entries();
+        requireNonNull(wireEntries, "entries");
+        at = writeEntryArrayVersion1(out, at, wireEntries);
         return out.putNoTaggedFields(at);
     }
 
@@ -109,8 +113,9 @@ public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest
     private static int writeEntryArrayVersion0(Output out, int at,
             List<AlterQuotaRequest.Entry> array) {
         List<AlterQuotaRequest.Entry> elements = indexed(array);
-        at = out.putLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putLength(at, size);
+        for (int i = 0; i < size; i++) {
             AlterQuotaRequest.Entry entry = elements.get(i);
             requireEntryRepresentable(out, entry);
             at = out.putString(at, entry.groupId());
@@ -139,8 +144,9 @@ public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest
     private static int writeEntryArrayVersion1(Output out, int at,
             List<AlterQuotaRequest.Entry> array) {
         List<AlterQuotaRequest.Entry> elements = indexed(array);
-        at = out.putCompactLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putCompactLength(at, size);
+        for (int i = 0; i < size; i++) {
             AlterQuotaRequest.Entry entry = elements.get(i);
             requireEntryRepresentable(out, entry);
             at = out.putCompactString(at, entry.groupId());

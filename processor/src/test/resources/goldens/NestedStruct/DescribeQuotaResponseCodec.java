@@ -86,7 +86,9 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         if (version >= 1) {
             at = out.putInt32(at, message.throttleTimeMs());
         }
-        at = writeTopicArrayVersions0To1(out, at, message.topics(), version);
+        var wireTopics = message.topics();
+        requireNonNull(wireTopics, "topics");
+        at = writeTopicArrayVersions0To1(out, at, wireTopics, version);
         return at;
     }
 
@@ -102,7 +104,9 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
             int version) {
         requireRepresentable(message, version);
         at = out.putInt32(at, message.throttleTimeMs());
-        at = writeTopicArrayVersions2To3(out, at, message.topics(), version);
+        var wireTopics = message.topics();
+        requireNonNull(wireTopics, "topics");
+        at = writeTopicArrayVersions2To3(out, at, wireTopics, version);
         return out.putNoTaggedFields(at);
     }
 
@@ -135,12 +139,15 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static int writeTopicArrayVersions0To1(Output out, int at,
             List<DescribeQuotaResponse.Topic> array, int version) {
         List<DescribeQuotaResponse.Topic> elements = indexed(array);
-        at = out.putLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putLength(at, size);
+        for (int i = 0; i < size; i++) {
             DescribeQuotaResponse.Topic topic = elements.get(i);
             requireTopicRepresentable(out, topic);
             at = out.putString(at, topic.name());
-            at = writePartitionArrayVersions0To1(out, at, topic.partitions(), version);
+            var wirePartitions = topic.partitions();
+            requireNonNull(wirePartitions, "partitions");
+            at = writePartitionArrayVersions0To1(out, at, wirePartitions, version);
         }
         return at;
     }
@@ -164,12 +171,15 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static int writeTopicArrayVersions2To3(Output out, int at,
             List<DescribeQuotaResponse.Topic> array, int version) {
         List<DescribeQuotaResponse.Topic> elements = indexed(array);
-        at = out.putCompactLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putCompactLength(at, size);
+        for (int i = 0; i < size; i++) {
             DescribeQuotaResponse.Topic topic = elements.get(i);
             requireTopicRepresentable(out, topic);
             at = out.putCompactString(at, topic.name());
-            at = writePartitionArrayVersions2To3(out, at, topic.partitions(), version);
+            var wirePartitions = topic.partitions();
+            requireNonNull(wirePartitions, "partitions");
+            at = writePartitionArrayVersions2To3(out, at, wirePartitions, version);
             at = out.putNoTaggedFields(at);
         }
         return at;
@@ -203,8 +213,9 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static int writePartitionArrayVersions0To1(Output out, int at,
             List<DescribeQuotaResponse.Partition> array, int version) {
         List<DescribeQuotaResponse.Partition> elements = indexed(array);
-        at = out.putLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putLength(at, size);
+        for (int i = 0; i < size; i++) {
             DescribeQuotaResponse.Partition partition = elements.get(i);
             requirePartitionRepresentable(out, partition, version);
             at = out.putInt32(at, partition.index());
@@ -232,8 +243,9 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static int writePartitionArrayVersions2To3(Output out, int at,
             List<DescribeQuotaResponse.Partition> array, int version) {
         List<DescribeQuotaResponse.Partition> elements = indexed(array);
-        at = out.putCompactLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putCompactLength(at, size);
+        for (int i = 0; i < size; i++) {
             DescribeQuotaResponse.Partition partition = elements.get(i);
             requirePartitionRepresentable(out, partition, version);
             at = out.putInt32(at, partition.index());

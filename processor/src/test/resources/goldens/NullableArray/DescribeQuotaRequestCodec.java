@@ -16,6 +16,7 @@ import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.type.FewInt32s;
 import dev.wirecord.type.ObjectList;
+import java.util.ArrayList;
 import java.util.List;
 import javax.annotation.processing.Generated;
 
@@ -80,7 +81,9 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         requireRepresentable(message, version);
         at = ArrayWriter.putStringList(out, at, message.topics());
         if (version >= 1) {
-            at = putInt32List(out, at, message.partitions());
+            var wirePartitions = message.partitions();
+            requireNonNull(wirePartitions, "partitions");
+            at = putInt32List(out, at, wirePartitions);
         }
         at = writeOwnerArrayVersions0To1(out, at, message.owners());
         return at;
@@ -135,8 +138,9 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     private static int writeOwnerArrayVersions0To1(Output out, int at,
             List<DescribeQuotaRequest.Owner> array) {
         List<DescribeQuotaRequest.Owner> elements = indexed(array);
-        at = out.putLength(at, array == null ? -1 : elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putLength(at, array == null ? -1 : size);
+        for (int i = 0; i < size; i++) {
             DescribeQuotaRequest.Owner owner = elements.get(i);
             requireOwnerRepresentable(out, owner);
             at = out.putString(at, owner.name());
@@ -161,8 +165,9 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     private static int writeOwnerArrayVersions2To3(Output out, int at,
             List<DescribeQuotaRequest.Owner> array) {
         List<DescribeQuotaRequest.Owner> elements = indexed(array);
-        at = out.putCompactLength(at, array == null ? -1 : elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putCompactLength(at, array == null ? -1 : size);
+        for (int i = 0; i < size; i++) {
             DescribeQuotaRequest.Owner owner = elements.get(i);
             requireOwnerRepresentable(out, owner);
             at = out.putCompactString(at, owner.name());
@@ -200,17 +205,51 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     /**
      * Puts numbers, short lists first. The JIT learns for this codec alone how long its lists are.
      */
-    private static int putInt32List(Output out, int at, List<Integer> values) {
-        return values instanceof FewInt32s few ? few.putList(out, at)
-                : ArrayWriter.putInt32List(out, out.putArrayLength(at, values), values);
+    private static int putCompactInt32List(Output out, int at, List<Integer> values) {
+        return values instanceof FewInt32s few ? few.putCompactList(out, at)
+                : putCompactInt32ListOfAnyClass(out, at, values);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putCompactInt32ListOfAnyClass(Output out, int at, List<Integer> values) {
+        if (values == null) {
+            return out.putCompactLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putCompactLength(at, size);
+        int end = ArrayWriter.putInt32List(out, start, values);
+        if (end - start == size * 4L) {
+            return end;
+        }
+        List<Integer> copy = new ArrayList<>(values);
+        return ArrayWriter.putInt32List(out, out.putCompactLength(at, copy.size()), copy);
     }
 
     /**
      * Puts numbers, short lists first. The JIT learns for this codec alone how long its lists are.
      */
-    private static int putCompactInt32List(Output out, int at, List<Integer> values) {
-        return values instanceof FewInt32s few ? few.putCompactList(out, at)
-                : ArrayWriter.putInt32List(out, out.putCompactArrayLength(at, values), values);
+    private static int putInt32List(Output out, int at, List<Integer> values) {
+        return values instanceof FewInt32s few ? few.putList(out, at)
+                : putInt32ListOfAnyClass(out, at, values);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putInt32ListOfAnyClass(Output out, int at, List<Integer> values) {
+        if (values == null) {
+            return out.putLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putLength(at, size);
+        int end = ArrayWriter.putInt32List(out, start, values);
+        if (end - start == size * 4L) {
+            return end;
+        }
+        List<Integer> copy = new ArrayList<>(values);
+        return ArrayWriter.putInt32List(out, out.putLength(at, copy.size()), copy);
     }
 
     @Override

@@ -69,9 +69,19 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     private static int writeVersions0To3(Output out, int at, DescribeQuotaRequest message,
             int version) {
         requireRepresentable(message, version);
-        at = out.putNullableString(at, message.groupId());
         if (version >= 1) {
+            at = out.putNullableString(at, message.groupId());
+        } else {
+            var wireGroupId = message.groupId();
+            requireNonNull(wireGroupId, "groupId");
+            at = out.putNullableString(at, wireGroupId);
+        }
+        if (version >= 2) {
             at = out.putNullableString(at, message.zone());
+        } else if (version >= 1) {
+            var wireZone = message.zone();
+            requireNonNull(wireZone, "zone");
+            at = out.putNullableString(at, wireZone);
         }
         return at;
     }
@@ -87,7 +97,9 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
             int version) {
         requireRepresentable(message, version);
         at = out.putCompactNullableString(at, message.groupId());
-        at = out.putCompactNullableString(at, message.zone());
+        var wireZone = message.zone();
+        requireNonNull(wireZone, "zone");
+        at = out.putCompactNullableString(at, wireZone);
         return out.putNoTaggedFields(at);
     }
 

@@ -78,22 +78,27 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static int writeVersions0To1(Output out, int at, DescribeQuotaResponse message,
             int version) {
         requireRepresentable(message, version);
-        at = out.putStructMarker(at, message.quota() != null);
-        if (message.quota() != null) {
-            at = writeQuotaVersions0To1(out, at, message.quota());
+        var wireQuota = message.quota();
+        at = out.putStructMarker(at, wireQuota != null);
+        if (wireQuota != null) {
+            at = writeQuotaVersions0To1(out, at, wireQuota);
         }
         if (version >= 1) {
-            at = out.putStructMarker(at, message.former() != null);
-            if (message.former() != null) {
-                at = writeQuotaVersions0To1(out, at, message.former());
+            var wireFormer = message.former();
+            at = out.putStructMarker(at, wireFormer != null);
+            if (wireFormer != null) {
+                at = writeQuotaVersions0To1(out, at, wireFormer);
             }
         } else {
-            at = writeQuotaVersions0To1(out, at, message.former());
+            var wireFormer = message.former();
+            requireNonNull(wireFormer, "former");
+            at = writeQuotaVersions0To1(out, at, wireFormer);
         }
         if (version >= 1) {
-            at = out.putStructMarker(at, message.limit() != null);
-            if (message.limit() != null) {
-                at = writeQuotaVersions0To1(out, at, message.limit());
+            var wireLimit = message.limit();
+            at = out.putStructMarker(at, wireLimit != null);
+            if (wireLimit != null) {
+                at = writeQuotaVersions0To1(out, at, wireLimit);
             }
         }
         return at;
@@ -113,17 +118,20 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static int writeVersions2To3(Output out, int at, DescribeQuotaResponse message,
             int version) {
         requireRepresentable(message, version);
-        at = out.putStructMarker(at, message.quota() != null);
-        if (message.quota() != null) {
-            at = writeQuotaVersions2To3(out, at, message.quota());
+        var wireQuota = message.quota();
+        at = out.putStructMarker(at, wireQuota != null);
+        if (wireQuota != null) {
+            at = writeQuotaVersions2To3(out, at, wireQuota);
         }
-        at = out.putStructMarker(at, message.former() != null);
-        if (message.former() != null) {
-            at = writeQuotaVersions2To3(out, at, message.former());
+        var wireFormer = message.former();
+        at = out.putStructMarker(at, wireFormer != null);
+        if (wireFormer != null) {
+            at = writeQuotaVersions2To3(out, at, wireFormer);
         }
-        at = out.putStructMarker(at, message.limit() != null);
-        if (message.limit() != null) {
-            at = writeQuotaVersions2To3(out, at, message.limit());
+        var wireLimit = message.limit();
+        at = out.putStructMarker(at, wireLimit != null);
+        if (wireLimit != null) {
+            at = writeQuotaVersions2To3(out, at, wireLimit);
         }
         return out.putNoTaggedFields(at);
     }

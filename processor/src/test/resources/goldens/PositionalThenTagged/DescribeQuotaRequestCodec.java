@@ -112,15 +112,19 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         }
 
         long section = out.beginTagSection(at++);
-        if (!"".equals(message.rackId())) {
+        var wireRackId = message.rackId();
+        if (!"".equals(wireRackId)) {
             int start = at = out.beginTaggedField(at, /* tag= */ 0);
-            at = out.putCompactString(at, message.rackId());
+            at = out.putCompactString(at, wireRackId);
             at = out.endTaggedField(start, at);
         }
-        if (version >= 3 && message.hosts() != null) {
-            int start = at = out.beginTaggedField(at, /* tag= */ 1);
-            at = ArrayWriter.putCompactStringList(out, at, message.hosts());
-            at = out.endTaggedField(start, at);
+        if (version >= 3) {
+            var wireHosts = message.hosts();
+            if (wireHosts != null) {
+                int start = at = out.beginTaggedField(at, /* tag= */ 1);
+                at = ArrayWriter.putCompactStringList(out, at, wireHosts);
+                at = out.endTaggedField(start, at);
+            }
         }
         return out.endTagSection(section, at, /* unknownFields= */ 0);
     }

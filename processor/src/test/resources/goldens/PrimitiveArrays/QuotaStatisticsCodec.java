@@ -13,6 +13,7 @@ import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import javax.annotation.processing.Generated;
@@ -79,20 +80,31 @@ public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
 
     private static int writeVersion0(Output out, int at, QuotaStatistics message, int version) {
         requireRepresentable(message, version);
-        at = out.putLength(at, ArrayWriter.length(message.flags()));
-        at = ArrayWriter.putBooleanArray(out, at, message.flags());
-        at = out.putLength(at, ArrayWriter.length(message.kinds()));
-        at = ArrayWriter.putInt8Array(out, at, message.kinds());
-        at = out.putLength(at, ArrayWriter.length(message.ports()));
-        at = ArrayWriter.putInt16Array(out, at, message.ports());
-        at = out.putLength(at, ArrayWriter.length(message.counts()));
-        at = ArrayWriter.putInt32Array(out, at, message.counts());
-        at = out.putLength(at, ArrayWriter.length(message.sizes()));
-        at = ArrayWriter.putUint32Array(out, at, message.sizes());
-        at = out.putArrayLength(at, message.samples());
-        at = ArrayWriter.putInt64List(out, at, message.samples());
-        at = out.putArrayLength(at, message.ids());
-        at = ArrayWriter.putUuidList(out, at, message.ids());
+        var wireFlags = message.flags();
+        requireNonNull(wireFlags, "flags");
+        at = out.putLength(at, ArrayWriter.length(wireFlags));
+        at = ArrayWriter.putBooleanArray(out, at, wireFlags);
+        var wireKinds = message.kinds();
+        requireNonNull(wireKinds, "kinds");
+        at = out.putLength(at, ArrayWriter.length(wireKinds));
+        at = ArrayWriter.putInt8Array(out, at, wireKinds);
+        var wirePorts = message.ports();
+        requireNonNull(wirePorts, "ports");
+        at = out.putLength(at, ArrayWriter.length(wirePorts));
+        at = ArrayWriter.putInt16Array(out, at, wirePorts);
+        var wireCounts = message.counts();
+        requireNonNull(wireCounts, "counts");
+        at = out.putLength(at, ArrayWriter.length(wireCounts));
+        at = ArrayWriter.putInt32Array(out, at, wireCounts);
+        var wireSizes = message.sizes();
+        at = out.putLength(at, ArrayWriter.length(wireSizes));
+        at = ArrayWriter.putUint32Array(out, at, wireSizes);
+        var wireSamples = message.samples();
+        requireNonNull(wireSamples, "samples");
+        at = putInt64List(out, at, wireSamples);
+        var wireIds = message.ids();
+        requireNonNull(wireIds, "ids");
+        at = putUuidList(out, at, wireIds);
         return at;
     }
 
@@ -113,24 +125,38 @@ public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
 
     private static int writeVersion1(Output out, int at, QuotaStatistics message, int version) {
         requireRepresentable(message, version);
-        at = out.putCompactLength(at, ArrayWriter.length(message.flags()));
-        at = ArrayWriter.putBooleanArray(out, at, message.flags());
-        at = out.putCompactLength(at, ArrayWriter.length(message.kinds()));
-        at = ArrayWriter.putInt8Array(out, at, message.kinds());
-        at = out.putCompactLength(at, ArrayWriter.length(message.ports()));
-        at = ArrayWriter.putInt16Array(out, at, message.ports());
-        at = out.putCompactLength(at, ArrayWriter.length(message.counts()));
-        at = ArrayWriter.putInt32Array(out, at, message.counts());
-        at = out.putCompactLength(at, ArrayWriter.length(message.sizes()));
-        at = ArrayWriter.putUint32Array(out, at, message.sizes());
-        at = out.putCompactLength(at, ArrayWriter.length(message.offsets()));
-        at = ArrayWriter.putInt64Array(out, at, message.offsets());
-        at = out.putCompactLength(at, ArrayWriter.length(message.ratios()));
-        at = ArrayWriter.putFloat64Array(out, at, message.ratios());
-        at = out.putCompactArrayLength(at, message.samples());
-        at = ArrayWriter.putInt64List(out, at, message.samples());
-        at = out.putCompactArrayLength(at, message.ids());
-        at = ArrayWriter.putUuidList(out, at, message.ids());
+        var wireFlags = message.flags();
+        requireNonNull(wireFlags, "flags");
+        at = out.putCompactLength(at, ArrayWriter.length(wireFlags));
+        at = ArrayWriter.putBooleanArray(out, at, wireFlags);
+        var wireKinds = message.kinds();
+        requireNonNull(wireKinds, "kinds");
+        at = out.putCompactLength(at, ArrayWriter.length(wireKinds));
+        at = ArrayWriter.putInt8Array(out, at, wireKinds);
+        var wirePorts = message.ports();
+        requireNonNull(wirePorts, "ports");
+        at = out.putCompactLength(at, ArrayWriter.length(wirePorts));
+        at = ArrayWriter.putInt16Array(out, at, wirePorts);
+        var wireCounts = message.counts();
+        requireNonNull(wireCounts, "counts");
+        at = out.putCompactLength(at, ArrayWriter.length(wireCounts));
+        at = ArrayWriter.putInt32Array(out, at, wireCounts);
+        var wireSizes = message.sizes();
+        at = out.putCompactLength(at, ArrayWriter.length(wireSizes));
+        at = ArrayWriter.putUint32Array(out, at, wireSizes);
+        var wireOffsets = message.offsets();
+        at = out.putCompactLength(at, ArrayWriter.length(wireOffsets));
+        at = ArrayWriter.putInt64Array(out, at, wireOffsets);
+        var wireRatios = message.ratios();
+        requireNonNull(wireRatios, "ratios");
+        at = out.putCompactLength(at, ArrayWriter.length(wireRatios));
+        at = ArrayWriter.putFloat64Array(out, at, wireRatios);
+        var wireSamples = message.samples();
+        requireNonNull(wireSamples, "samples");
+        at = putCompactInt64List(out, at, wireSamples);
+        var wireIds = message.ids();
+        requireNonNull(wireIds, "ids");
+        at = putCompactUuidList(out, at, wireIds);
         return out.putNoTaggedFields(at);
     }
 
@@ -169,6 +195,74 @@ public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
             return 1;
         }
         return version;
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putCompactInt64List(Output out, int at, List<Long> values) {
+        if (values == null) {
+            return out.putCompactLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putCompactLength(at, size);
+        int end = ArrayWriter.putInt64List(out, start, values);
+        if (end - start == size * 8L) {
+            return end;
+        }
+        List<Long> copy = new ArrayList<>(values);
+        return ArrayWriter.putInt64List(out, out.putCompactLength(at, copy.size()), copy);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putCompactUuidList(Output out, int at, List<UUID> values) {
+        if (values == null) {
+            return out.putCompactLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putCompactLength(at, size);
+        int end = ArrayWriter.putUuidList(out, start, values);
+        if (end - start == size * 16L) {
+            return end;
+        }
+        List<UUID> copy = new ArrayList<>(values);
+        return ArrayWriter.putUuidList(out, out.putCompactLength(at, copy.size()), copy);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putInt64List(Output out, int at, List<Long> values) {
+        if (values == null) {
+            return out.putLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putLength(at, size);
+        int end = ArrayWriter.putInt64List(out, start, values);
+        if (end - start == size * 8L) {
+            return end;
+        }
+        List<Long> copy = new ArrayList<>(values);
+        return ArrayWriter.putInt64List(out, out.putLength(at, copy.size()), copy);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putUuidList(Output out, int at, List<UUID> values) {
+        if (values == null) {
+            return out.putLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putLength(at, size);
+        int end = ArrayWriter.putUuidList(out, start, values);
+        if (end - start == size * 16L) {
+            return end;
+        }
+        List<UUID> copy = new ArrayList<>(values);
+        return ArrayWriter.putUuidList(out, out.putLength(at, copy.size()), copy);
     }
 
     @Override

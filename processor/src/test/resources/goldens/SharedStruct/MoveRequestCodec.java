@@ -89,7 +89,9 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
             at = writeBrokerPlaceVersions0To2(out, at, message.to(), version);
         }
         if (version >= 2) {
-            at = writeBrokerPlaceArrayVersions0To2(out, at, message.others(), version);
+            var wireOthers = message.others();
+            requireNonNull(wireOthers, "others");
+            at = writeBrokerPlaceArrayVersions0To2(out, at, wireOthers, version);
         }
         return at;
     }
@@ -106,7 +108,9 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
         requireRepresentable(out, message, version);
         at = writeBrokerPlaceVersions3To4(out, at, message.from(), version);
         at = writeBrokerPlaceVersions3To4(out, at, message.to(), version);
-        at = writeBrokerPlaceArrayVersions3To4(out, at, message.others(), version);
+        var wireOthers = message.others();
+        requireNonNull(wireOthers, "others");
+        at = writeBrokerPlaceArrayVersions3To4(out, at, wireOthers, version);
         return out.putNoTaggedFields(at);
     }
 
@@ -153,8 +157,9 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
     private static int writeBrokerPlaceArrayVersions0To2(Output out, int at, List<Broker> array,
             int version) {
         List<Broker> elements = indexed(array);
-        at = out.putLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putLength(at, size);
+        for (int i = 0; i < size; i++) {
             at = writeBrokerPlaceVersions0To2(out, at, elements.get(i), version);
         }
         return at;
@@ -191,8 +196,9 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
     private static int writeBrokerPlaceArrayVersions3To4(Output out, int at, List<Broker> array,
             int version) {
         List<Broker> elements = indexed(array);
-        at = out.putCompactLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putCompactLength(at, size);
+        for (int i = 0; i < size; i++) {
             at = writeBrokerPlaceVersions3To4(out, at, elements.get(i), version);
         }
         return at;

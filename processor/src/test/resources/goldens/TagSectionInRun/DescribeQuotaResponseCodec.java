@@ -69,7 +69,9 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
 
     private static int writeVersion0(Output out, int at, DescribeQuotaResponse message) {
         requireRepresentable(message);
-        at = writeQuotaArrayVersion0(out, at, message.quotas());
+        var wireQuotas = message.quotas();
+        requireNonNull(wireQuotas, "quotas");
+        at = writeQuotaArrayVersion0(out, at, wireQuotas);
         return out.putNoTaggedFields(at);
     }
 
@@ -100,8 +102,9 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
     private static int writeQuotaArrayVersion0(Output out, int at,
             List<DescribeQuotaResponse.Quota> array) {
         List<DescribeQuotaResponse.Quota> elements = indexed(array);
-        at = out.putCompactLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putCompactLength(at, size);
+        for (int i = 0; i < size; i++) {
             DescribeQuotaResponse.Quota quota = elements.get(i);
             requireNonNull(quota, "Quota");
             out.requireRoom(at, 21);

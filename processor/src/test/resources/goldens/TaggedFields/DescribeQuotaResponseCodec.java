@@ -135,44 +135,55 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
 
         long section = out.beginTagSection(at++);
         at = TaggedWrites.putString(out, at, /* tag= */ 0, message.message());
-        if (message.exceeded()) {
+        var wireExceeded = message.exceeded();
+        if (wireExceeded) {
             at = out.putTag(at, /* tag= */ 1, /* size= */ 1);
-            at = out.putBoolean(at, message.exceeded());
+            at = out.putBoolean(at, wireExceeded);
         }
-        if (message.limit() != -1L) {
+        var wireLimit = message.limit();
+        if (wireLimit != -1L) {
             at = out.putTag(at, /* tag= */ 2, /* size= */ 8);
-            at = out.putInt64(at, message.limit());
+            at = out.putInt64(at, wireLimit);
         }
-        if (message.topics() == null || !message.topics().isEmpty()) {
+        var wireTopics = message.topics();
+        if (wireTopics == null || !wireTopics.isEmpty()) {
             int start = at = out.beginTaggedField(at, /* tag= */ 3);
-            at = ArrayWriter.putCompactStringList(out, at, message.topics());
+            at = ArrayWriter.putCompactStringList(out, at, wireTopics);
             at = out.endTaggedField(start, at);
         }
-        if (message.leader() != null) {
+        var wireLeader = message.leader();
+        if (wireLeader != null) {
             int start = at = out.beginTaggedField(at, /* tag= */ 4);
             at = out.putTaggedStructMarker(at, true);
-            at = writeBrokerVersions1To2(out, at, message.leader());
+            at = writeBrokerVersions1To2(out, at, wireLeader);
             at = out.endTaggedField(start, at);
         }
-        if (!isDefaultBroker(message.origin())) {
+        var wireOrigin = message.origin();
+        if (!isDefaultBroker(wireOrigin)) {
             int start = at = out.beginTaggedField(at, /* tag= */ 5);
-            at = writeBrokerVersions1To2(out, at, message.origin());
+            at = writeBrokerVersions1To2(out, at, wireOrigin);
             at = out.endTaggedField(start, at);
         }
-        if (message.history() == null || message.history().length != 0) {
+        var wireHistory = message.history();
+        requireNonNull(wireHistory, "history");
+        if (wireHistory == null || wireHistory.length != 0) {
             int start = at = out.beginTaggedField(at, /* tag= */ 6);
-            at = out.putCompactLength(at, ArrayWriter.length(message.history()));
-            at = ArrayWriter.putInt32Array(out, at, message.history());
+            at = out.putCompactLength(at, ArrayWriter.length(wireHistory));
+            at = ArrayWriter.putInt32Array(out, at, wireHistory);
             at = out.endTaggedField(start, at);
         }
-        if (!Uuids.ZERO.equals(message.id())) {
+        var wireId = message.id();
+        if (!Uuids.ZERO.equals(wireId)) {
             at = out.putTag(at, /* tag= */ 7, /* size= */ 16);
-            at = out.putUuid(at, message.id());
+            at = out.putUuid(at, wireId);
         }
-        if (version >= 2 && !"".equals(message.late())) {
-            int start = at = out.beginTaggedField(at, /* tag= */ 8);
-            at = out.putCompactString(at, message.late());
-            at = out.endTaggedField(start, at);
+        if (version >= 2) {
+            var wireLate = message.late();
+            if (!"".equals(wireLate)) {
+                int start = at = out.beginTaggedField(at, /* tag= */ 8);
+                at = out.putCompactString(at, wireLate);
+                at = out.endTaggedField(start, at);
+            }
         }
         return out.endTagSection(section, at, /* unknownFields= */ 0);
     }
@@ -245,9 +256,10 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         at = out.putInt32(at, broker.id());
 
         long section = out.beginTagSection(at++);
-        if (!"".equals(broker.rack())) {
+        var wireRack = broker.rack();
+        if (!"".equals(wireRack)) {
             int start = at = out.beginTaggedField(at, /* tag= */ 0);
-            at = out.putCompactString(at, broker.rack());
+            at = out.putCompactString(at, wireRack);
             at = out.endTaggedField(start, at);
         }
         return out.endTagSection(section, at, /* unknownFields= */ 0);

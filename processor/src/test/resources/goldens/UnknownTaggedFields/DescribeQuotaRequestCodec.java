@@ -71,7 +71,9 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     private static int writeVersion0(Output out, int at, DescribeQuotaRequest message,
             int version) {
         requireRepresentable(message, version);
-        at = writeEntryArrayVersion0(out, at, message.entries(), version);
+        var wireEntries = message.entries();
+        requireNonNull(wireEntries, "entries");
+        at = writeEntryArrayVersion0(out, at, wireEntries, version);
         return at;
     }
 
@@ -96,15 +98,19 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     private static int writeVersion1(Output out, int at, DescribeQuotaRequest message,
             int version) {
         requireRepresentable(message, version);
-        at = writeEntryArrayVersion1(out, at, message.entries(), version);
+        var wireEntries = message.entries();
+        requireNonNull(wireEntries, "entries");
+        at = writeEntryArrayVersion1(out, at, wireEntries, version);
 
         long section = out.beginTagSection(at++);
-        if (message.deadline() != 9223372036854775807L) {
+        TaggedFields unknown = emptyIfNull(message.unknown());
+        var wireDeadline = message.deadline();
+        if (wireDeadline != 9223372036854775807L) {
             at = out.putTag(at, /* tag= */ 0, /* size= */ 8);
-            at = out.putInt64(at, message.deadline());
+            at = out.putInt64(at, wireDeadline);
         }
-        at = emptyIfNull(message.unknown()).put(out, at, /* knownTags= */ 1);
-        return out.endTagSection(section, at, /* unknownFields= */ emptyIfNull(message.unknown()).size());
+        at = unknown.put(out, at, /* knownTags= */ 1);
+        return out.endTagSection(section, at, /* unknownFields= */ unknown.size());
     }
 
     /**
@@ -136,8 +142,9 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     private static int writeEntryArrayVersion0(Output out, int at,
             List<DescribeQuotaRequest.Entry> array, int version) {
         List<DescribeQuotaRequest.Entry> elements = indexed(array);
-        at = out.putLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putLength(at, size);
+        for (int i = 0; i < size; i++) {
             DescribeQuotaRequest.Entry entry = elements.get(i);
             requireEntryRepresentable(out, entry, version);
             at = out.putString(at, entry.groupId());
@@ -161,8 +168,9 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
     private static int writeEntryArrayVersion1(Output out, int at,
             List<DescribeQuotaRequest.Entry> array, int version) {
         List<DescribeQuotaRequest.Entry> elements = indexed(array);
-        at = out.putCompactLength(at, elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        at = out.putCompactLength(at, size);
+        for (int i = 0; i < size; i++) {
             DescribeQuotaRequest.Entry entry = elements.get(i);
             requireEntryRepresentable(out, entry, version);
             at = out.putCompactString(at, entry.groupId());

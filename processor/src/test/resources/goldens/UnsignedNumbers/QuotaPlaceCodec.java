@@ -14,6 +14,7 @@ import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.type.ObjectList;
+import java.util.ArrayList;
 import java.util.List;
 import javax.annotation.processing.Generated;
 
@@ -69,8 +70,9 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
     private static int writeVersion0(Output out, int at, QuotaPlace message, int version) {
         requireRepresentable(message, version);
         at = out.putUint16(at, message.port());
-        at = out.putArrayLength(at, message.ports());
-        at = ArrayWriter.putUint16List(out, at, message.ports());
+        var wirePorts = message.ports();
+        requireNonNull(wirePorts, "ports");
+        at = putUint16List(out, at, wirePorts);
         return at;
     }
 
@@ -88,10 +90,12 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
         requireRepresentable(message, version);
         at = out.putUint16(at, message.port());
         at = out.putUint32(at, message.address());
-        at = out.putCompactArrayLength(at, message.ports());
-        at = ArrayWriter.putUint16List(out, at, message.ports());
-        at = out.putCompactArrayLength(at, message.addresses());
-        at = ArrayWriter.putUint32List(out, at, message.addresses());
+        var wirePorts = message.ports();
+        requireNonNull(wirePorts, "ports");
+        at = putCompactUint16List(out, at, wirePorts);
+        var wireAddresses = message.addresses();
+        requireNonNull(wireAddresses, "addresses");
+        at = putCompactUint32List(out, at, wireAddresses);
         return out.putNoTaggedFields(at);
     }
 
@@ -125,6 +129,57 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
             return 1;
         }
         return version;
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putCompactUint16List(Output out, int at, List<Integer> values) {
+        if (values == null) {
+            return out.putCompactLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putCompactLength(at, size);
+        int end = ArrayWriter.putUint16List(out, start, values);
+        if (end - start == size * 2L) {
+            return end;
+        }
+        List<Integer> copy = new ArrayList<>(values);
+        return ArrayWriter.putUint16List(out, out.putCompactLength(at, copy.size()), copy);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putCompactUint32List(Output out, int at, List<Long> values) {
+        if (values == null) {
+            return out.putCompactLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putCompactLength(at, size);
+        int end = ArrayWriter.putUint32List(out, start, values);
+        if (end - start == size * 4L) {
+            return end;
+        }
+        List<Long> copy = new ArrayList<>(values);
+        return ArrayWriter.putUint32List(out, out.putCompactLength(at, copy.size()), copy);
+    }
+
+    /**
+     * Writes a length and exactly that many elements, even if the list changes meanwhile.
+     */
+    private static int putUint16List(Output out, int at, List<Integer> values) {
+        if (values == null) {
+            return out.putLength(at, -1);
+        }
+        int size = values.size();
+        int start = out.putLength(at, size);
+        int end = ArrayWriter.putUint16List(out, start, values);
+        if (end - start == size * 2L) {
+            return end;
+        }
+        List<Integer> copy = new ArrayList<>(values);
+        return ArrayWriter.putUint16List(out, out.putLength(at, copy.size()), copy);
     }
 
     @Override

@@ -237,8 +237,9 @@ public final class Conversions {
 
     /** Returns the elements of a set of structs. They are sorted after they have been written. */
     public static <E> List<E> toList(Set<E> set) {
-        HashCollisions.check(set);
-        return new ArrayList<>(set);
+        List<E> elements = new ArrayList<>(set);
+        HashCollisions.check(elements);
+        return elements;
     }
 
     /** Returns an unmodifiable set of structs in the order of {@code elements}, and rejects duplicates. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.RandomAccess;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Puts the elements of arrays, whose number has been put before; nothing for null. An element that is null is refused
@@ -245,8 +246,9 @@ public final class ArrayWriter {
     /** Puts the number of elements as an int32, and strings with int16 lengths; -1 and nothing for null. */
     public static int putStringList(Output out, int start, List<String> values) {
         List<String> elements = indexed(values);
-        int at = out.putLength(start, values == null ? -1 : elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        int at = out.putLength(start, values == null ? -1 : size);
+        for (int i = 0; i < size; i++) {
             at = out.putString(at, element(elements, i));
         }
         return at;
@@ -258,8 +260,9 @@ public final class ArrayWriter {
      */
     public static int putCompactStringList(Output out, int start, List<String> values) {
         List<String> elements = indexed(values);
-        int at = out.putCompactLength(start, values == null ? -1 : elements.size());
-        for (int i = 0; i < elements.size(); i++) {
+        int size = elements.size();
+        int at = out.putCompactLength(start, values == null ? -1 : size);
+        for (int i = 0; i < size; i++) {
             at = out.putCompactString(at, element(elements, i));
         }
         return at;
@@ -307,14 +310,19 @@ public final class ArrayWriter {
 
     /**
      * The elements of a list as one that is quick to index: the list itself, a copy of a linked list, an empty list for
-     * null.
+     * null. A copy-on-write list is copied too, because its indexes are not stable while other threads change it.
      */
     public static <E> List<E> indexed(List<E> values) {
         if (values == null) {
             return List.of();
         }
         // Lists that were decoded first: asking for a class is quicker than asking for an interface.
-        return values instanceof ObjectList || values instanceof RandomAccess ? values : new ArrayList<>(values);
+        if (values instanceof ObjectList) {
+            return values;
+        }
+        return values instanceof RandomAccess && !(values instanceof CopyOnWriteArrayList)
+                ? values
+                : new ArrayList<>(values);
     }
 
     /**

@@ -417,7 +417,11 @@ public abstract sealed class Output permits ByteWriter {
 
     /** Puts an int32 length and what remains in the buffer; -1 and nothing for null. */
     public final int putBytes(int at, ByteBuffer value) {
-        return value == null ? putLength(at, -1) : putPayload(putLength(at, value.remaining()), value);
+        if (value == null) {
+            return putLength(at, -1);
+        }
+        int length = value.remaining();
+        return putPayload(putLength(at, length), value, length);
     }
 
     /** Puts the length plus one as an unsigned varint, and the bytes; 0 and nothing for null. */
@@ -429,7 +433,11 @@ public abstract sealed class Output permits ByteWriter {
 
     /** Puts the length plus one as an unsigned varint, and what remains in the buffer; 0 and nothing for null. */
     public final int putCompactBytes(int at, ByteBuffer value) {
-        return value == null ? putCompactLength(at, -1) : putPayload(putCompactLength(at, value.remaining()), value);
+        if (value == null) {
+            return putCompactLength(at, -1);
+        }
+        int length = value.remaining();
+        return putPayload(putCompactLength(at, length), value, length);
     }
 
     /** Puts an int32 length and the batches as they are; -1 and nothing for null. */
@@ -461,9 +469,13 @@ public abstract sealed class Output permits ByteWriter {
 
     /** Puts what remains in {@code bytes}, whose position stays where it is, as {@link #putPayload} does. */
     public final int putPayload(int at, ByteBuffer bytes) {
-        int length = bytes.remaining();
+        return putPayload(at, bytes, bytes.remaining());
+    }
+
+    /** Writes exactly {@code length} bytes or throws, even if another thread moves the buffer's position. */
+    private int putPayload(int at, ByteBuffer bytes, int length) {
         if (length > mostCopied) {
-            payloads.add(at, Records.of(bytes));
+            payloads.add(at, Records.of(bytes.slice(bytes.position(), length)));
             return at;
         }
         requireRoom(at, length);

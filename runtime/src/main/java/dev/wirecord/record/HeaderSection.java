@@ -1,11 +1,13 @@
 package dev.wirecord.record;
 
+import dev.wirecord.io.ArrayWriter;
 import dev.wirecord.io.ByteWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
 /** The headers at the end of a record: how many, then name and value of each, with a length before either. */
 final class HeaderSection {
@@ -77,12 +79,15 @@ final class HeaderSection {
 
     /** Writes the header count and the headers. */
     static void write(ByteWriter out, List<RecordHeader> headers) {
-        out.writeVarint(headers.size());
-        for (int i = 0; i < headers.size(); i++) {
-            byte[] key = headers.get(i).key().getBytes(StandardCharsets.UTF_8);
+        List<RecordHeader> elements = ArrayWriter.indexed(Objects.requireNonNull(headers, "headers"));
+        int size = elements.size();
+        out.writeVarint(size);
+        for (int i = 0; i < size; i++) {
+            RecordHeader header = elements.get(i);
+            byte[] key = header.key().getBytes(StandardCharsets.UTF_8);
             out.writeVarint(key.length);
             out.writeRaw(key);
-            ByteBuffer value = headers.get(i).value();
+            ByteBuffer value = header.value();
             out.writeVarint(value == null ? -1 : value.remaining());
             out.writeRaw(value);
         }

@@ -126,19 +126,21 @@ public final class Record {
     private Record copy(ByteBuffer key, ByteBuffer value, List<RecordHeader> headers) {
         ByteWriter section = new ByteWriter(16);
         HeaderSection.write(section, headers);
-        int keyEnd = Math.max(lengthOf(key), 0);
-        int valueEnd = Math.addExact(keyEnd, Math.max(lengthOf(value), 0));
+        int newKeyLength = lengthOf(key);
+        int newValueLength = lengthOf(value);
+        int keyEnd = Math.max(newKeyLength, 0);
+        int valueEnd = Math.addExact(keyEnd, Math.max(newValueLength, 0));
         // One exact array, because a growing writer would hold a large value several times.
         byte[] copy = new byte[Math.addExact(valueEnd, section.position())];
-        put(key, copy, 0);
-        put(value, copy, keyEnd);
-        put(section.toByteBuffer(), copy, valueEnd);
-        return new Record(batch, copy, timestamp, offsetDelta, 0, lengthOf(key), keyEnd, lengthOf(value));
+        put(key, copy, 0, newKeyLength);
+        put(value, copy, keyEnd, newValueLength);
+        put(section.toByteBuffer(), copy, valueEnd, section.position());
+        return new Record(batch, copy, timestamp, offsetDelta, 0, newKeyLength, keyEnd, newValueLength);
     }
 
-    private static void put(ByteBuffer source, byte[] target, int at) {
+    private static void put(ByteBuffer source, byte[] target, int at, int length) {
         if (source != null) {
-            source.get(source.position(), target, at, source.remaining());
+            source.get(source.position(), target, at, length);
         }
     }
 

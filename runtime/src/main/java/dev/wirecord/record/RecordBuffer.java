@@ -143,8 +143,8 @@ final class RecordBuffer extends RecordTally {
         int keyLength = key == null ? -1 : key.remaining();
         int valueLength = value == null ? -1 : value.remaining();
         int at = putHead(timestamp, sizeOf(keyLength) + sizeOf(valueLength) + headersSize);
-        at = put(Zigzag.put(bytes, at, keyLength), key);
-        at = put(Zigzag.put(bytes, at, valueLength), value);
+        at = put(Zigzag.put(bytes, at, keyLength), key, keyLength);
+        at = put(Zigzag.put(bytes, at, valueLength), value, valueLength);
         headerScratch.toByteBuffer().get(bytes, at, headersSize);
         endAt(at + headersSize);
     }
@@ -189,11 +189,10 @@ final class RecordBuffer extends RecordTally {
         return new InvalidValueException("batch size exceeds the limit of " + MAX_CAPACITY + " bytes");
     }
 
-    private int put(int at, ByteBuffer source) {
+    private int put(int at, ByteBuffer source, int length) {
         if (source == null) {
             return at;
         }
-        int length = source.remaining();
         source.get(source.position(), bytes, at, length);
         return at + length;
     }

@@ -50,7 +50,8 @@ public sealed class TaggedFields implements Iterable<TaggedField>, Serializable 
      * @throws IllegalArgumentException when the tags are not in strictly ascending order
      */
     public static TaggedFields of(List<TaggedField> fields) {
-        return of(fields, 0);
+        // A copy, so that the order is checked for the fields that are kept.
+        return of(List.copyOf(fields), 0);
     }
 
     static TaggedFields of(List<TaggedField> fields, int readVersion) {

@@ -83,7 +83,8 @@ final class Accessors {
         return enums.find(field).map(each -> each.fromComponent(value)).orElse(value);
     }
 
-    private boolean hasWireVariable(FieldModel field) {
+    /** Returns whether {@link #convert} declares a variable for the field. */
+    boolean hasWireVariable(FieldModel field) {
         return !field.conversion().isIdentity() && enums.find(field).isEmpty();
     }
 
@@ -103,7 +104,8 @@ final class Accessors {
                 value);
     }
 
-    private static String wireVariable(String record, FieldModel field) {
+    /** Returns the name of the variable for a field's wire value. */
+    static String wireVariable(String record, FieldModel field) {
         String local = "wire" + MethodNames.capitalised(field.schema().name());
         return local.equals(record) ? local + "_" : local;
     }
@@ -130,16 +132,15 @@ final class Accessors {
         if (field.conversion().isIdentity()) {
             return value;
         }
-        // A null that the field does not allow is rejected by the conversion's NullPointerException.
-        boolean isTotal =
-                field.conversion().acceptsAllValues() && (field.javaType().isPrimitive() || canBeNull(field));
-        return call(
-                "encode",
-                field,
-                field.wireType(),
-                field.javaType(),
-                converting(field, field.conversion().toWire(VALUE, typeMethods), isTotal),
-                value);
+        boolean rejectsNull = !field.javaType().isPrimitive() && !canBeNull(field);
+        CodeBlock.Builder body = CodeBlock.builder();
+        if (rejectsNull && !owner(field).synthetic()) {
+            // The struct's check saw an earlier read, and some conversions give null a wire value.
+            body.addStatement("requireNonNull(value, $S)", pathName(field));
+        }
+        boolean isTotal = field.conversion().acceptsAllValues() && !rejectsNull;
+        body.add(converting(field, field.conversion().toWire(VALUE, typeMethods), isTotal));
+        return call("encode", field, field.wireType(), field.javaType(), body.build(), value);
     }
 
     /** Returns the constructor argument for a wire value. */
@@ -219,6 +220,16 @@ final class Accessors {
                     value);
         }
         return field.isPrimitive() ? matches : CodeBlock.of("$L != null && $L", value, matches);
+    }
+
+    /** Returns {@link #isDefault} for a component of a record. One that may become null is read only once. */
+    CodeBlock holdsDefault(String record, FieldModel field) {
+        CodeBlock value = javaValue(record, field);
+        if (!canBeNull(field) || field.isJavaNullByDefault()) {
+            return isDefault(field, value);
+        }
+        CodeBlock body = HelperMethods.returning(isDefault(field, VALUE));
+        return call("holdsDefault", field, TypeName.BOOLEAN, field.javaType(), body, value);
     }
 
     /** Returns the opposite of {@link #isDefault}. */

@@ -27,7 +27,7 @@ public final class CodecEmitter {
     private final MethodNames names;
     private final List<VersionSpan> spans;
     private final MethodBody.VersionTakers takers = new MethodBody.VersionTakers();
-    private final Int32Lists int32Lists = new Int32Lists();
+    private final ScalarLists scalarLists = new ScalarLists();
     private final Accessors accessors;
     private final RepresentableEmitter representable;
 
@@ -68,7 +68,7 @@ public final class CodecEmitter {
                 .addMethods(new FixedSizeEmitter(message, spans, accessors).methods())
                 .addMethods(methods)
                 .addMethods(new VersionChoiceEmitter(message, spans, names, accessors).methods())
-                .addMethods(int32Lists.methods())
+                .addMethods(scalarLists.methods())
                 .addMethods(defaults.methods(names, accessors))
                 .addMethods(Instances.factories(message.structs(), accessors::isSet))
                 .addMethods(accessors.methods())
@@ -203,7 +203,7 @@ public final class CodecEmitter {
     private List<MethodSpec> spanMethods(StructModel struct, VersionSpan span) {
         StructArrays arrays = new StructArrays(message, span);
         ReadEmitter reads = new ReadEmitter(names, accessors, takers, span, arrays);
-        WriteEmitter writes = new WriteEmitter(names, accessors, takers, span, arrays, int32Lists, representable);
+        WriteEmitter writes = new WriteEmitter(names, accessors, takers, span, arrays, scalarLists, representable);
         // Made last and put first: the methods for arrays call those for one struct.
         List<MethodSpec> reading = new ArrayList<>();
         List<MethodSpec> writing = new ArrayList<>();

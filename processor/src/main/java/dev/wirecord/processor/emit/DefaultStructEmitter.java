@@ -45,7 +45,7 @@ final class DefaultStructEmitter {
         conditions.add(CodeBlock.of("$N != null", parameter));
         Instances.isExact(struct, parameter).ifPresent(conditions::add);
         for (FieldModel field : struct.fields()) {
-            conditions.add(accessors.isDefault(field, accessors.javaValue(parameter, field)));
+            conditions.add(accessors.holdsDefault(parameter, field));
         }
         if (struct.keepsTaggedFields()) {
             conditions.add(CodeBlock.of("$L.isEmpty()", Accessors.taggedFields(struct, parameter)));

@@ -17,7 +17,7 @@ final class MethodNames {
 
     // What the variable of a struct shares a method with.
     private static final Set<String> TAKEN =
-            Set.of("in", "out", "version", "at", "start", "section", "array", "elements", "i");
+            Set.of("in", "out", "version", "at", "start", "section", "array", "elements", "size", "i");
 
     private final MessageModel message;
     private final Map<StructModel, String> arrayParts = new HashMap<>();

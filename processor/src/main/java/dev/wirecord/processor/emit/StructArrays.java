@@ -72,11 +72,11 @@ final class StructArrays {
 
     /** Emits the check that rejects more elements without bytes than a reader accepts. */
     void limitEmptyElements(StructModel struct, ArrayForm form, MethodBody body) {
-        CodeBlock isTooLong = CodeBlock.of("elements.size() > $T.MAX_EMPTY_ELEMENTS", RuntimeNames.OUTPUT);
+        CodeBlock isTooLong = CodeBlock.of("size > $T.MAX_EMPTY_ELEMENTS", RuntimeNames.OUTPUT);
         for (CodeBlock condition : body.branch(version -> isEmpty(struct, version) ? isTooLong : CodeBlock.of(""))
                 .conditions()) {
             body.begin("if ($L)", condition);
-            body.statement("out.limitEmptyElements(at, elements.size(), $L)", form.compact());
+            body.statement("out.limitEmptyElements(at, size, $L)", form.compact());
             body.end();
         }
     }

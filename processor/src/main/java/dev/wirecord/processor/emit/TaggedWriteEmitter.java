@@ -10,7 +10,6 @@ import dev.wirecord.schema.ScalarType;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Emits the code that writes a struct's tag section (KIP-482): the known fields that do not hold their default
@@ -54,11 +53,13 @@ final class TaggedWriteEmitter {
         body.add(CodeBlock.of("\n"));
         body.statement(BEGIN_SECTION);
         Deque<Gap> gaps = struct.keepsTaggedFields() ? gaps() : new ArrayDeque<>();
-        if (gaps.size() > 1) {
+        if (struct.keepsTaggedFields()) {
             body.statement(
                     "$L = $L",
                     body.variable(RuntimeNames.TAGGED_FIELDS, local("unknown")),
                     Accessors.taggedFields(struct, variable));
+        }
+        if (gaps.size() > 1) {
             body.statement(
                     "$L = !$L.isEmpty()", body.variable(TypeName.BOOLEAN, local("anyUnknown")), local("unknown"));
         }
@@ -131,14 +132,10 @@ final class TaggedWriteEmitter {
     }
 
     private CodeBlock unknown() {
-        return gaps().size() > 1 ? CodeBlock.of("$N", local("unknown")) : Accessors.taggedFields(struct, variable);
+        return CodeBlock.of("$N", local("unknown"));
     }
 
-    private CodeBlock value(FieldModel field) {
-        return accessors.wireValue(variable, field);
-    }
-
-    private CodeBlock isWritten(FieldModel field) {
+    private CodeBlock isWritten(FieldModel field, CodeBlock value) {
         if (hasNanDefault(field)
                 || (field.required() != null && field.declared().isPrimitive())) {
             return CodeBlock.of("true");
@@ -146,8 +143,8 @@ final class TaggedWriteEmitter {
         return accessors
                 .enums()
                 .defaultValue(field)
-                .map(constant -> CodeBlock.of("$L != $L", value(field), constant))
-                .orElseGet(() -> Defaults.isSet(field, value(field)));
+                .map(constant -> CodeBlock.of("$L != $L", value, constant))
+                .orElseGet(() -> Defaults.isSet(field, value));
     }
 
     /** Returns whether the default contains NaN. Kafka always writes such a field, because NaN differs from itself. */
@@ -160,35 +157,33 @@ final class TaggedWriteEmitter {
 
     private void emitField(FieldModel field, MethodBody body) {
         CodeBlock tag = CodeBlock.of("/* tag= */ $L", field.schema().tag());
-        Optional<CodeBlock> call = values.taggedField(field, tag, value(field));
-        if (call.isPresent()) {
-            CodeBlock statement =
-                    CodeBlock.builder().addStatement("at = $L", call.get()).build();
-            body.add(whereTagged(field, statement, body).toStatements());
-            return;
-        }
         int first =
                 versions.stream().filter(field.schema()::isTagged).findFirst().orElseThrow();
-        CodeBlock payload = values.tagged(field, value(field), first, body);
-        body.begin(
-                "if ($L)",
-                whereTagged(field, isWritten(field), body).conditions().get(0));
-        if (isPlainNumber(field)) {
-            body.statement(
-                    "at = out.putTag(at, $L, /* size= */ $L)",
-                    tag,
-                    field.scalar().size());
-            body.add(payload);
-        } else {
-            body.statement("int start = at = out.beginTaggedField(at, $L)", tag);
-            body.add(payload);
-            body.statement("at = out.endTaggedField(start, at)");
-        }
-        body.end();
+        CodeBlock code = values.taggedField(field, tag, accessors.wireValue(variable, field))
+                .map(call -> CodeBlock.builder().addStatement("at = $L", call).build())
+                .orElseGet(() -> values.readOnce(
+                        variable,
+                        field,
+                        first,
+                        value -> unlessDefault(field, tag, value, values.tagged(field, value, first, body))));
+        body.add(body.branch(version -> field.schema().isTagged(version) ? code : CodeBlock.of(""))
+                .toStatements());
     }
 
-    private static VersionBranch whereTagged(FieldModel field, CodeBlock code, MethodBody body) {
-        return body.branch(version -> field.schema().isTagged(version) ? code : CodeBlock.of(""));
+    private CodeBlock unlessDefault(FieldModel field, CodeBlock tag, CodeBlock value, CodeBlock payload) {
+        CodeBlock.Builder code = CodeBlock.builder().beginControlFlow("if ($L)", isWritten(field, value));
+        if (isPlainNumber(field)) {
+            code.addStatement(
+                            "at = out.putTag(at, $L, /* size= */ $L)",
+                            tag,
+                            field.scalar().size())
+                    .add(payload);
+        } else {
+            code.addStatement("int start = at = out.beginTaggedField(at, $L)", tag)
+                    .add(payload)
+                    .addStatement("at = out.endTaggedField(start, at)");
+        }
+        return code.endControlFlow().build();
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.wirecord.processor.model.VersionSpan;
 import dev.wirecord.schema.ScalarType;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Emits the statements that write the value of one field, in the versions of one span. */
 final class ValueWrites {
@@ -15,13 +16,13 @@ final class ValueWrites {
     private final MethodNames names;
     private final Accessors accessors;
     private final VersionSpan span;
-    private final Int32Lists int32Lists;
+    private final ScalarLists scalarLists;
 
-    ValueWrites(MethodNames names, Accessors accessors, VersionSpan span, Int32Lists int32Lists) {
+    ValueWrites(MethodNames names, Accessors accessors, VersionSpan span, ScalarLists scalarLists) {
         this.names = names;
         this.accessors = accessors;
         this.span = span;
-        this.int32Lists = int32Lists;
+        this.scalarLists = scalarLists;
     }
 
     /** Returns the statements that write the field at its position in a version; none if it has no position there. */
@@ -29,7 +30,43 @@ final class ValueWrites {
         if (!field.schema().isPositional(version)) {
             return CodeBlock.of("");
         }
-        CodeBlock value = accessors.wireValue(names.variable(owner), field);
+        String record = names.variable(owner);
+        boolean isUsedAgain = needsNullCheck(field, version)
+                || field.carrier() == Carrier.PRIMITIVE_ARRAY
+                || (field.carrier() == Carrier.STRUCT
+                        && field.schema().isNullable(version)
+                        && !field.struct().isScalar());
+        Function<CodeBlock, CodeBlock> write = value -> positional(field, owner, value, version, body);
+        return isUsedAgain ? readOnce(record, field, version, write) : write.apply(accessors.wireValue(record, field));
+    }
+
+    /**
+     * Returns statements that read a field into a variable, and write that. A getter may return another value on each call,
+     * and a marker or length must describe the bytes that follow it.
+     */
+    CodeBlock readOnce(String record, FieldModel field, int version, Function<CodeBlock, CodeBlock> write) {
+        CodeBlock variable = CodeBlock.of("$N", Accessors.wireVariable(record, field));
+        CodeBlock.Builder code = CodeBlock.builder();
+        if (!accessors.hasWireVariable(field)) {
+            code.addStatement("var $L = $L", variable, accessors.wireValue(record, field));
+        }
+        if (needsNullCheck(field, version)) {
+            code.addStatement("requireNonNull($L, $S)", variable, Accessors.pathName(field));
+        }
+        return code.add(write.apply(variable)).build();
+    }
+
+    /** Returns whether a null could be written although the version forbids it. The struct's check saw an earlier read. */
+    private boolean needsNullCheck(FieldModel field, int version) {
+        if (!field.schema().nullable().isNone()) {
+            return !field.schema().isNullable(version);
+        }
+        boolean encodesNull = (field.carrier() != Carrier.VALUE && field.carrier() != Carrier.STRUCT)
+                || accessors.enums().find(field).isPresent();
+        return encodesNull && !accessors.hasWireVariable(field);
+    }
+
+    private CodeBlock positional(FieldModel field, StructModel owner, CodeBlock value, int version, MethodBody body) {
         if (field.carrier() == Carrier.STRUCT && field.schema().isNullable(version)) {
             return field.struct().isScalar()
                     ? statement(
@@ -141,20 +178,14 @@ final class ValueWrites {
     private CodeBlock array(FieldModel field, CodeBlock value, boolean compact) {
         String prefix = Encodings.prefix(compact, false);
         String elements = Encodings.elements(field, compact);
-        // By far the most frequent: one method for length and elements is worth having.
-        if (elements.equals("Int32List")) {
-            return statement("at = $L", int32Lists.put(field, value, compact));
+        CodeBlock put = statement("at = $T.put$L(out, at, $L)", RuntimeNames.ARRAY_WRITER, elements, value);
+        if (field.carrier() == Carrier.PRIMITIVE_ARRAY) {
+            return CodeBlock.builder()
+                    .addStatement("at = out.put$LLength(at, $T.length($L))", prefix, RuntimeNames.ARRAY_WRITER, value)
+                    .add(put)
+                    .build();
         }
-        if (field.scalar() == ScalarType.STRING) {
-            return statement("at = $T.put$L(out, at, $L)", RuntimeNames.ARRAY_WRITER, elements, value);
-        }
-        CodeBlock length = field.carrier() == Carrier.PRIMITIVE_ARRAY
-                ? statement("at = out.put$LLength(at, $T.length($L))", prefix, RuntimeNames.ARRAY_WRITER, value)
-                : statement("at = out.put$LArrayLength(at, $L)", prefix, value);
-        return CodeBlock.builder()
-                .add(length)
-                .add(statement("at = $T.put$L(out, at, $L)", RuntimeNames.ARRAY_WRITER, elements, value))
-                .build();
+        return field.scalar() == ScalarType.STRING ? put : statement("at = $L", scalarLists.put(field, value, compact));
     }
 
     private static CodeBlock statement(String format, Object... args) {

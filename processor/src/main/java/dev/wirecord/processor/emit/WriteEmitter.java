@@ -27,14 +27,14 @@ final class WriteEmitter {
             MethodBody.VersionTakers takers,
             VersionSpan span,
             StructArrays arrays,
-            Int32Lists int32Lists,
+            ScalarLists scalarLists,
             RepresentableEmitter representable) {
         this.names = names;
         this.accessors = accessors;
         this.takers = takers;
         this.span = span;
         this.arrays = arrays;
-        this.values = new ValueWrites(names, accessors, span, int32Lists);
+        this.values = new ValueWrites(names, accessors, span, scalarLists);
         this.representable = representable;
     }
 
@@ -77,6 +77,7 @@ final class WriteEmitter {
         MethodBody body = new MethodBody(takers, span.versionsOf(struct));
         TypeName list = arrays.type(struct);
         body.statement("$T elements = indexed(array)", list.withoutAnnotations());
+        body.statement("int size = elements.size()");
         arrays.limitEmptyElements(struct, form, body);
         // The variable of the struct is the only other name in the method that a program chooses.
         String suffix = names.variable(struct).startsWith("set") ? "_" : "";
@@ -84,15 +85,15 @@ final class WriteEmitter {
         String bounds = "setBounds" + suffix;
         if (form.sorted()) {
             body.statement("int $N = at", start);
-            body.statement("int[] $N = new int[elements.size() + 1]", bounds);
+            body.statement("int[] $N = new int[size + 1]", bounds);
         }
         put(
                 body,
                 CodeBlock.of(
-                        "out.put$LLength(at, $Lelements.size())",
+                        "out.put$LLength(at, $Lsize)",
                         Encodings.prefix(form.compact(), false),
                         arrays.areNullable(struct) ? "array == null ? -1 : " : ""));
-        body.begin("for (int i = 0; i < elements.size(); i++)");
+        body.begin("for (int i = 0; i < size; i++)");
         if (form.sorted()) {
             body.statement("$N[i] = at", bounds);
         }
@@ -104,7 +105,7 @@ final class WriteEmitter {
         }
         body.end();
         if (form.sorted()) {
-            body.statement("$N[elements.size()] = at", bounds);
+            body.statement("$N[size] = at", bounds);
             body.statement("$T.sortDistinct(out, $N, $N)", RuntimeNames.ARRAY_WRITER, start, bounds);
         }
         body.statement("return at");
