@@ -308,6 +308,10 @@
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>-Xms512m -Xmx512m ${clients} -cp %classpath dev.wirecord.jmh.ClientCost</commandlineArgs>
+                  <!-- The test broker starts without the C2 compiler, which would limit the records per second. -->
+                  <environmentVariables>
+                    <_JAVA_OPTIONS>-XX:TieredStopAtLevel=4</_JAVA_OPTIONS>
+                  </environmentVariables>
                 </configuration>
               </execution>
             </executions>

@@ -2,11 +2,14 @@ package dev.wirecord.jmh;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.frame.Frames;
+import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.jmh.message.CommonApi;
 import dev.wirecord.jmh.message.Draw;
 import dev.wirecord.kafka.KafkaCodecs;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
@@ -31,6 +34,7 @@ public class HeartbeatFrames {
 
     private final Frames frames = new Frames(CodecRegistry.of(new KafkaCodecs()));
     private final ByteBuffer[] responses = new ByteBuffer[SLOTS];
+    private final RequestHeader[] requests = new RequestHeader[SLOTS];
     private short apiKey;
     private short version;
     private int slot;
@@ -45,6 +49,8 @@ public class HeartbeatFrames {
             exchange.verifyDecoding(frames, ByteBuffer.wrap(exchange.encodeRequest(frames)), responses[i]);
             apiKey = exchange.apiKey();
             version = exchange.version();
+            requests[i] = RequestHeader.parse(
+                    ByteBuffer.wrap(exchange.encodeRequest(frames)).position(Integer.BYTES));
         }
     }
 
@@ -60,5 +66,23 @@ public class HeartbeatFrames {
     @Benchmark
     public Object decodeResponseKafka() {
         return KafkaFrames.decodeResponse(next(), apiKey, version);
+    }
+
+    /** Decodes, and checks the correlation id, as {@code parseResponse} does. */
+    @Benchmark
+    public Object parseResponseOurs() {
+        RequestHeader request = requests[slot & (SLOTS - 1)];
+        ResponseFrame<?> frame = frames.decodeResponse(next(), apiKey, version);
+        if (frame.header().correlationId() != request.correlationId()) {
+            throw new IllegalStateException("unexpected correlation id in " + frame);
+        }
+        return frame;
+    }
+
+    /** Runs what {@code NetworkClient} runs for a response. */
+    @Benchmark
+    public Object parseResponseKafka() {
+        RequestHeader request = requests[slot & (SLOTS - 1)];
+        return AbstractResponse.parseResponse(next().position(Integer.BYTES), request);
     }
 }

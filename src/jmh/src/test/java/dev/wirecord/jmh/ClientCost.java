@@ -1,5 +1,6 @@
 package dev.wirecord.jmh;
 
+import dev.wirecord.jmh.MeasuredClients.Cost;
 import dev.wirecord.jmh.value.EventShape;
 import dev.wirecord.jmh.value.EventShape.Declaration;
 import dev.wirecord.jmh.value.Format;
@@ -7,12 +8,14 @@ import dev.wirecord.oracle.broker.KafkaBroker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Prints the CPU time for each record of a real producer and consumer, with an invoice by name, in Protobuf and in JSON. The
- * broker runs in another process. The formats alternate in each round.
+ * Prints the CPU time for each record, and the records per second, of a real producer and consumer, with an invoice by name,
+ * in Protobuf and in JSON. The broker runs in another process. The formats alternate in each round.
  *
  * <p>System properties:
  *
@@ -26,10 +29,14 @@ final class ClientCost {
 
     private static final int PACED_SECONDS = 3;
 
-    /** The microseconds of CPU time for each record in one round. */
-    private record Round(double producer, double consumer) {}
+    private static final int DEFAULT_BATCH_SIZE = 16_384;
+    private static final int LARGE_BATCH_SIZE = 262_144;
 
-    /** One format with one compression, and its results. */
+    private record Config(String compression, int batchSize) {}
+
+    private record Round(Cost producer, Cost consumer) {}
+
+    /** One format with one config, and its results. */
     private record Side(String name, MeasuredClients<?> clients, List<Round> rounds) {}
 
     private ClientCost() {}
@@ -46,14 +53,14 @@ final class ClientCost {
         }
     }
 
-    /** Returns a line for each compression, client and format. A rate of 0 means full speed. */
+    /** Returns a line for each config, client and format. A rate of 0 means full speed. */
     static List<String> measure(String bootstrapServers, int warmups, int rounds, int count, int rate) {
         List<String> lines = new ArrayList<>();
-        for (String compression : List.of("none", "zstd")) {
+        for (Config config : configs(rate)) {
             List<Side> sides = List.of(
-                    side("Wirecord", EventShape.INVOICE.byName(Declaration.RECORD), compression, bootstrapServers),
-                    side("Protobuf", EventShape.INVOICE.protobuf(), compression, bootstrapServers),
-                    side("Jackson", EventShape.INVOICE.jackson(Declaration.RECORD), compression, bootstrapServers));
+                    side("Wirecord", EventShape.INVOICE.byName(Declaration.RECORD), config, bootstrapServers),
+                    side("Protobuf", EventShape.INVOICE.protobuf(), config, bootstrapServers),
+                    side("Jackson", EventShape.INVOICE.jackson(Declaration.RECORD), config, bootstrapServers));
             try {
                 for (int round = -warmups; round < rounds; round++) {
                     for (int i = 0; i < sides.size(); i++) {
@@ -72,33 +79,53 @@ final class ClientCost {
             } finally {
                 sides.forEach(side -> side.clients().close());
             }
-            sides.forEach(side -> lines.add(line(compression + " producer", side, sides.get(0), Round::producer)));
+            sides.forEach(side -> lines.add(line(config, "producer", side, sides.get(1), Round::producer)));
             if (rate == 0) {
-                sides.forEach(side -> lines.add(line(compression + " consumer", side, sides.get(0), Round::consumer)));
+                sides.forEach(side -> lines.add(line(config, "consumer", side, sides.get(1), Round::consumer)));
             }
         }
         return lines;
     }
 
-    private static Side side(String name, Format<?> format, String compression, String bootstrapServers) {
-        String topic = "cost-" + name + "-" + compression;
-        return new Side(name, new MeasuredClients<>(bootstrapServers, topic, compression, format), new ArrayList<>());
+    private static List<Config> configs(int rate) {
+        // A slow producer does not fill its batches.
+        return (rate == 0 ? Stream.of(DEFAULT_BATCH_SIZE, LARGE_BATCH_SIZE) : Stream.of(DEFAULT_BATCH_SIZE))
+                .flatMap(size -> Stream.of(new Config("none", size), new Config("zstd", size)))
+                .toList();
     }
 
-    private static String line(String title, Side side, Side ours, ToDoubleFunction<Round> client) {
-        double[] micros = side.rounds().stream().mapToDouble(client).sorted().toArray();
-        double[] ratios = IntStream.range(0, micros.length)
-                .mapToDouble(round -> client.applyAsDouble(side.rounds().get(round))
-                        / client.applyAsDouble(ours.rounds().get(round)))
-                .sorted()
-                .toArray();
+    private static Side side(String name, Format<?> format, Config config, String bootstrapServers) {
+        String topic = "cost-" + name + "-" + config.compression + "-" + config.batchSize;
+        return new Side(
+                name,
+                new MeasuredClients<>(bootstrapServers, topic, config.compression, config.batchSize, format),
+                new ArrayList<>());
+    }
+
+    private static String line(Config config, String client, Side side, Side baseline, Function<Round, Cost> cost) {
         return String.format(
                 Locale.ROOT,
-                "%-14s %-9s %s us a record, %s times Wirecord's",
-                title,
+                "%s batch.size=%d %s %-8s %s; %s",
+                config.compression,
+                config.batchSize,
+                client,
                 side.name(),
-                quartiles("%.1f", micros),
-                quartiles("%.2f", ratios));
+                figure("us a record", side, baseline, round -> cost.apply(round).micros()),
+                figure(
+                        "thousand records/s",
+                        side,
+                        baseline,
+                        round -> cost.apply(round).rate() / 1000));
+    }
+
+    private static String figure(String unit, Side side, Side baseline, ToDoubleFunction<Round> value) {
+        double[] values = side.rounds().stream().mapToDouble(value).sorted().toArray();
+        double[] ratios = IntStream.range(0, values.length)
+                .mapToDouble(round -> value.applyAsDouble(side.rounds().get(round))
+                        / value.applyAsDouble(baseline.rounds().get(round)))
+                .sorted()
+                .toArray();
+        return quartiles("%.1f", values) + " " + unit + ", " + quartiles("%.2f", ratios) + " of " + baseline.name();
     }
 
     private static String quartiles(String format, double[] sorted) {

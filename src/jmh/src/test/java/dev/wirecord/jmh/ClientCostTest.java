@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 class ClientCostTest {
 
     @Test
-    void everyFormatPassesThroughBothClientsWithEachCompression() {
+    void everyFormatPassesThroughBothClientsWithEachConfig() {
         List<String> lines = ClientCost.measure(SharedBroker.get().bootstrapServers(), 0, 1, 100, 0);
 
         assertEquals(
-                12,
+                24,
                 lines.stream()
                         .map(line -> line.replaceFirst(" +\\d.*", ""))
                         .distinct()

@@ -20,7 +20,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * A producer and a consumer of one partition, with Kafka's default configs. They are measured in the CPU time of the whole
+ * A producer and a consumer of one partition, with mostly default configs. They are measured in the CPU time of the whole
  * process, which includes the producer's network thread and the garbage collector, so nothing else in it may run.
  */
 final class MeasuredClients<T> implements AutoCloseable {
@@ -29,16 +29,22 @@ final class MeasuredClients<T> implements AutoCloseable {
     private static final OperatingSystemMXBean SYSTEM =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
 
+    // Several times what a large compressed batch holds. Repeated values would compress to almost nothing.
+    private static final int DISTINCT_VALUES = 4096;
+
+    /** The microseconds of CPU time for each record, and the records per second. */
+    record Cost(double micros, double rate) {}
+
     private final String topic;
-    private final Format<T> format;
+    private final List<T> values;
     private final KafkaProducer<String, T> producer;
     private final KafkaConsumer<String, ?> consumer;
 
-    MeasuredClients(String bootstrapServers, String topic, String compression, Format<T> format) {
+    MeasuredClients(String bootstrapServers, String topic, String compression, int batchSize, Format<T> format) {
         this.topic = topic;
-        this.format = format;
+        this.values = format.generate(DISTINCT_VALUES);
         producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", bootstrapServers, "compression.type", compression),
+                Map.of("bootstrap.servers", bootstrapServers, "compression.type", compression, "batch.size", batchSize),
                 new StringSerializer(),
                 format.serializer());
         consumer = new KafkaConsumer<>(
@@ -51,8 +57,8 @@ final class MeasuredClients<T> implements AutoCloseable {
         consumer.position(partition.get(0), TIMEOUT);
     }
 
-    /** Sends records at a rate, or at full speed if that is 0, and returns the microseconds for each. */
-    double produce(int count, int perSecond) {
+    /** Sends records at a rate, or at full speed if that is 0. */
+    Cost produce(int count, int perSecond) {
         AtomicReference<Exception> failure = new AtomicReference<>();
         Callback callback = (metadata, exception) -> failure.compareAndSet(null, exception);
         long cpu = SYSTEM.getProcessCpuTime();
@@ -62,19 +68,20 @@ final class MeasuredClients<T> implements AutoCloseable {
                 LockSupport.parkNanos(start + TimeUnit.SECONDS.toNanos(i) / perSecond - System.nanoTime());
             }
             Future<RecordMetadata> unused =
-                    producer.send(new ProducerRecord<>(topic, 0, null, format.next()), callback);
+                    producer.send(new ProducerRecord<>(topic, 0, null, values.get(i % DISTINCT_VALUES)), callback);
         }
         producer.flush();
         if (failure.get() != null) {
             throw new IllegalStateException("producing to " + topic + " failed", failure.get());
         }
-        return microsSince(cpu) / count;
+        return costSince(cpu, start, count);
     }
 
-    /** Reads the records of the last {@link #produce}, and returns the microseconds for each. */
-    double consume(int count) {
+    /** Reads the records of the last {@link #produce}. */
+    Cost consume(int count) {
         long cpu = SYSTEM.getProcessCpuTime();
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        long start = System.nanoTime();
+        long deadline = start + TIMEOUT.toNanos();
         for (int read = 0;
                 read < count;
                 read += consumer.poll(Duration.ofSeconds(1)).count()) {
@@ -82,11 +89,12 @@ final class MeasuredClients<T> implements AutoCloseable {
                 throw new IllegalStateException(topic + " delivered only " + read + " of " + count + " records");
             }
         }
-        return microsSince(cpu) / count;
+        return costSince(cpu, start, count);
     }
 
-    private static double microsSince(long cpuNanos) {
-        return (SYSTEM.getProcessCpuTime() - cpuNanos) / 1e3;
+    private static Cost costSince(long cpuNanos, long startNanos, int count) {
+        return new Cost(
+                (SYSTEM.getProcessCpuTime() - cpuNanos) / 1e3 / count, count * 1e9 / (System.nanoTime() - startNanos));
     }
 
     @Override

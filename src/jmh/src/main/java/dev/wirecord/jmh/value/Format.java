@@ -24,6 +24,7 @@ public final class Format<T> {
     // Too many for the branch predictor to learn, and few enough to stay in the CPU caches.
     private static final int SLOTS = 256;
 
+    private final Supplier<T> source;
     private final T[] values;
     private final byte[][] serialized = new byte[SLOTS][];
     private final ByteBuffer[] fetched = new ByteBuffer[SLOTS];
@@ -53,11 +54,12 @@ public final class Format<T> {
             Serializer<T> serializer,
             Deserializer<?> deserializer,
             Function<T, ?> expected) {
+        this.source = () -> type.cast(source.get());
         this.serializer = serializer;
         this.deserializer = deserializer;
         this.values = (T[]) Array.newInstance(type, SLOTS);
         for (int i = 0; i < SLOTS; i++) {
-            values[i] = type.cast(source.get());
+            values[i] = this.source.get();
         }
         for (int i = 0; i < SLOTS; i++) {
             serialized[i] = serializer.serialize(TOPIC, values[i]);
@@ -92,6 +94,11 @@ public final class Format<T> {
     /** Returns the next value. */
     public T next() {
         return values[slot++ & (SLOTS - 1)];
+    }
+
+    /** Generates more values, for a benchmark in which those of {@link #next} would repeat too soon. */
+    public List<T> generate(int count) {
+        return Stream.generate(source).limit(count).toList();
     }
 
     public Serializer<T> serializer() {
