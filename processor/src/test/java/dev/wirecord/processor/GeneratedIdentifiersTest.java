@@ -76,7 +76,7 @@ class GeneratedIdentifiersTest {
             """;
 
     /** The sample's own source needs these, or Java does not allow them as the name of a type. */
-    private static final Set<String> NOT_TYPES = Set.of("java", "javax", "dev", "org", "record");
+    private static final Set<String> NOT_TYPES = Set.of("java", "javax", "dev", "org", "record", "var");
 
     private static final int NAMES_PER_MESSAGE = 100;
     private static final Set<String> IDENTIFIERS = new TreeSet<>();
