@@ -11,7 +11,7 @@ class Input {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
     record Order(
- // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockMeaning/wire.lock is out of date for org.example.Input.Order. Compile without `-Awirecord.lock.mode=check`, and commit the file.
+ // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockMeaning/wire.lock is out of date for org.example.Input.Order. Run a clean build with `-Awirecord.lock.mode=update`, and commit the file.
             Instant expires,
             //      ^ note [LockMeaning] expires was a plain value, and is now read as milliseconds since 1970. If stored values or released programs have anything else, revert the wire lock and add a new field instead.
             long created,

@@ -6,7 +6,7 @@ class Input {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
     record Order(
- // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockRenamed/wire.lock is out of date for org.example.Input.Order. Compile without `-Awirecord.lock.mode=check`, and commit the file.
+ // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockRenamed/wire.lock is out of date for org.example.Input.Order. Run a clean build with `-Awirecord.lock.mode=update`, and commit the file.
             String phone) {}
             //     ^ note [LockRenamed] Field Email is now Phone, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and add a new field instead.
 }

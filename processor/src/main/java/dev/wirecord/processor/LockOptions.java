@@ -33,14 +33,19 @@ record LockOptions(
                 Objects.equals(base, options.get(FILE)) ? null : base);
     }
 
-    /** Returns whether the file is only read, as in the modes {@code check} and {@code compare}. */
+    /** Returns whether the file is only read, as in every mode but {@code update}. */
     boolean isReadOnly() {
         return requiresCurrentFile() || mode.equals("compare");
     }
 
     /** Returns whether the file must have everything that {@code update} mode would write. */
     boolean requiresCurrentFile() {
-        return mode.equals("check");
+        return mode.equals("check") || isStrict();
+    }
+
+    /** Returns whether the lock must keep every version of the base, and a passed check leaves a receipt. */
+    boolean isStrict() {
+        return mode.equals("strict");
     }
 
     /** Reports options that would silently disable the check. */
@@ -48,9 +53,11 @@ record LockOptions(
         if (!isReadOnly() && !mode.equals("update")) {
             diagnostics.report(anchor, LockProblem.LOCK_MODE, mode);
         } else if (isReadOnly() && file == null) {
-            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, MODE, mode);
+            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, MODE, mode, "wire lock", FILE);
         } else if (base != null && file == null) {
-            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, BASE, base);
+            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, BASE, base, "wire lock", FILE);
+        } else if (isStrict() && base == null) {
+            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, MODE, mode, "separate base lock", BASE);
         }
     }
 }

@@ -88,7 +88,7 @@ final class LockSession {
         if (applies(found.records(), output)) {
             lock = found;
             if (options.base() != null) {
-                found.compareWith(options.base());
+                found.compareWith(options.base(), options.isStrict());
             }
             // As in the provider, a recompiled message takes the key from a class left by an earlier compilation.
             Predicate<String> keepsBlock = record -> message(record)
@@ -173,6 +173,9 @@ final class LockSession {
         }
         if (options.isReadOnly()) {
             print(options.requiresCurrentFile() ? checked.checkUpToDate() : checked.checkExists());
+            if (options.isStrict()) {
+                print(checked.writeReceipt());
+            }
         } else if (checked.hasUpdates() && outcome != null) {
             outcome.onSuccess(() -> print(checked.write()));
         } else if (checked.hasUpdates()) {

@@ -52,15 +52,26 @@ final class OrphanedLockCheck {
             WireLock lock = new WireLock(file, anchor, diagnostics);
             String base = options.base();
             // A module that has never had a message has no earlier lock.
-            if (base != null && new File(base).isFile()) {
-                lock.compareWith(base);
+            if (base != null && new File(base).isFile() && (!options.isStrict() || ownsLock(environment, lock))) {
+                lock.compareWith(base, options.isStrict());
             }
             lock.checkRemoved(record -> {
                 TypeElement type = environment.getElementUtils().getTypeElement(record);
                 // A module may inherit the option without seeing the locked records, so update mode is lenient.
                 return type == null ? options.isReadOnly() : compiled.has(type);
             });
+            if (options.isStrict()) {
+                lock.writeReceipt();
+            }
         }
         return diagnostics;
+    }
+
+    /**
+     * Returns whether this compilation can check the whole lock. Otherwise its receipt would hide that the compilation
+     * with the messages has lost its options.
+     */
+    private static boolean ownsLock(ProcessingEnvironment environment, WireLock lock) {
+        return lock.records().isEmpty() && !new ClassOutput(environment, OrphanedLockCheck.class).isOfTests();
     }
 }

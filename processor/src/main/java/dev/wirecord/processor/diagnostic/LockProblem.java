@@ -50,7 +50,7 @@ public enum LockProblem implements ProblemType {
     LOCK_JAVA_TYPE(
             "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`. %s."),
     LOCK_BASE_CHANGED(
-            "%s has %s in %s, but the wire lock now has %s, probably after a revert. Restore the lock from that file, and compile. The lock then remembers what was deployed, or shows how to make the edit."),
+            "%s has %s in %s, but the wire lock now has %s, probably after a revert. Restore the lock from that file, and run a clean build. The lock then remembers what was deployed, or shows how to make the edit."),
     LOCK_BASE_UNLOCKED(
             Kind.NOTE,
             "%s has versions %s in %s, but the wire lock now has %s. If this is a revert or a rename and not a deliberate removal, restore its block: a later edit could give the same versions another layout."),
@@ -116,9 +116,9 @@ public enum LockProblem implements ProblemType {
             Kind.NOTE,
             "The messages of this compilation are not locked, because all blocks of %s belong to records on the class path, such as %s. If those records have moved, move their blocks to the wire lock of their module. Otherwise pass this module its own `-Awirecord.lock=<file>`."),
     LOCK_CONFLICT(
-            "Line %2$s of %1$s is a merge conflict marker. Do not combine the two sides: take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. The other branch's edits are then checked against it."),
+            "Line %2$s of %1$s is a merge conflict marker. Do not combine the two sides: take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and run a clean build. The other branch's edits are then checked against it."),
     LOCK_MERGED(
-            "The fields of %3$s do not match the hash in line %2$s of %1$s, so two branches have changed them. Take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and compile. If you changed the fields by hand and no release has the old layout, delete the hash line."),
+            "The fields of %3$s do not match the hash in line %2$s of %1$s, so two branches have changed them. Take the whole file from the branch that was released first, as with `git checkout <branch> -- %1$s`, and run a clean build. If you changed the fields by hand and no release has the old layout, delete the hash line."),
     LOCK_FORMAT("Line %2$s of %1$s declares format %3$s, but this processor reads formats 1 to 4. Upgrade Wirecord."),
     LOCK_UNREADABLE("Line %2$s of %1$s is malformed: \"%3$s\". Correct it, or restore the file from version control."),
     LOCK_TWICE(
@@ -126,9 +126,9 @@ public enum LockProblem implements ProblemType {
     LOCK_ENCODING(
             "Byte %3$s of %1$s, in line %2$s, is neither UTF-8 nor UTF-16. Correct it, or restore the file from version control."),
     LOCK_MODE(
-            "wirecord.lock.mode must be \"update\", \"check\" or \"compare\", but was \"%s\". Correct the option, or remove it."),
-    LOCK_OPTION_MISSING("%s is \"%s\", but no wire lock is configured. Pass `-Awirecord.lock=<file>`."),
-    LOCK_OUT_OF_DATE("The wire lock %s %s. Compile without `-Awirecord.lock.mode=check`, and commit the file."),
+            "wirecord.lock.mode must be \"update\", \"check\", \"strict\" or \"compare\", but was \"%s\". Correct the option, or remove it."),
+    LOCK_OPTION_MISSING("%s is \"%s\", but no %s is configured. Pass `-A%s=<file>`."),
+    LOCK_OUT_OF_DATE("The wire lock %s %s. Run a clean build with `-Awirecord.lock.mode=update`, and commit the file."),
     LOCK_MISSING(
             "The wire lock %s does not exist, so there is nothing to compare with. Restore it from version control or, if nothing is released yet, create it as an empty file."),
     LOCK_FILE(

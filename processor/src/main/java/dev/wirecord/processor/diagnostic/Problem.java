@@ -121,7 +121,7 @@ public enum Problem implements ProblemType {
             "@KafkaField works only on fields that are stored, but %s is %s. Remove the annotation, or move it to a component or an instance field."),
 
     SCHEMA_CLASSES_STALE(
-            "The records of package %s cannot be imported again, because javac has already loaded their old class files, and would mix the two. Clean the build, as with `mvn clean`. If a jar on the class path has these classes, remove it or rename the package."),
+            "The records of package %s cannot be imported again, because javac has already loaded their old class files, and would mix the two. Clean the build, as with `mvn clean` or IntelliJ IDEA's \"Rebuild Project\". If a jar on the class path has these classes, remove it or rename the package."),
     SCHEMA_FOLDER_UNNAMED(
             "No schema directory is configured. Pass the processor option `-Awirecord.schemas=<directory>`."),
     SCHEMA_FOLDER_MISSING("The schema directory %s does not exist. Create it, or correct its path."),

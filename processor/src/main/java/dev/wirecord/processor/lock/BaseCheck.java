@@ -33,10 +33,6 @@ final class BaseCheck {
 
     void check() {
         Versions common = before.versions().intersect(now.versions());
-        if (!before.versions().isNone() && !now.versions().contains(before.versions())) {
-            diagnostics.report(
-                    anchor, LockProblem.LOCK_BASE_UNLOCKED, now.record(), before.versions(), base, now.versions());
-        }
         if (common.isNone()) {
             return;
         }

@@ -4,6 +4,8 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.schema.Versions;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -16,12 +18,17 @@ import java.util.function.UnaryOperator;
 /** The earlier lock that {@code wirecord.lock.base} names. */
 final class BaseLock {
 
+    private static final String OVERRIDE_ADVICE =
+            "If it is deliberate, add the line `Wire-Lock-Override: <reason>` to a commit message.";
+
     private final String file;
+    private final boolean isStrict;
     private final Diagnostics diagnostics;
     private final Map<String, LockedMessage> blocks;
 
-    BaseLock(String file, SourceAnchor anchor, Diagnostics diagnostics) {
+    BaseLock(String file, boolean isStrict, SourceAnchor anchor, Diagnostics diagnostics) {
         this.file = file;
+        this.isStrict = isStrict;
         this.diagnostics = diagnostics;
         this.blocks = new TreeMap<>(LockFile.read(file, anchor, diagnostics).blocks());
         if (isMissing(file)) {
@@ -29,7 +36,7 @@ final class BaseLock {
         }
     }
 
-    private static boolean isMissing(String file) {
+    static boolean isMissing(String file) {
         try {
             return !Files.exists(Path.of(file));
         } catch (InvalidPathException e) {
@@ -54,6 +61,9 @@ final class BaseLock {
                 .or(() -> renamed(message, records))
                 .ifPresent(before -> {
                     blocks.remove(before.record());
+                    if (!before.versions().isNone() && !now.versions().contains(before.versions())) {
+                        reportUnlocked(anchor, now.record(), before.versions(), now.versions());
+                    }
                     new BaseCheck(name(), corrections.apply(before), now, anchor, diagnostics).check();
                 });
     }
@@ -69,12 +79,35 @@ final class BaseLock {
                 .findFirst();
     }
 
-    /** Prints a note for each earlier block that the lock no longer has. */
-    void noteDeleted(Set<String> records, SourceAnchor anchor) {
+    /** Reports each earlier block that the lock no longer has. */
+    void reportDeleted(Set<String> records, SourceAnchor anchor) {
         blocks.values().stream()
                 .filter(block -> !records.contains(block.record()))
-                .forEach(block -> diagnostics.report(
-                        anchor, LockProblem.LOCK_BASE_UNLOCKED, block.record(), block.versions(), name(), "none"));
+                .forEach(block -> reportUnlocked(anchor, block.record(), block.versions(), Versions.NONE));
+    }
+
+    private void reportUnlocked(SourceAnchor anchor, String record, Versions before, Versions now) {
+        Object[] facts = {record, before, name(), now};
+        if (isStrict) {
+            diagnostics.reportAsError(anchor, LockProblem.LOCK_BASE_UNLOCKED, OVERRIDE_ADVICE, facts);
+        } else {
+            diagnostics.report(anchor, LockProblem.LOCK_BASE_UNLOCKED, facts);
+        }
+    }
+
+    /** Writes the empty file by which a CI script tells a passed check from one that never ran. */
+    void writeReceipt(SourceAnchor anchor) {
+        String receipt = file + ".checked";
+        try {
+            Files.writeString(Path.of(receipt), "");
+        } catch (IOException e) {
+            diagnostics.report(
+                    anchor,
+                    LockProblem.LOCK_FILE,
+                    receipt,
+                    "written",
+                    e.getClass().getSimpleName());
+        }
     }
 
     private String name() {

@@ -35,6 +35,7 @@ public final class WireLock {
     private final TreeMap<String, LockedMessage> updated;
     private final TreeMap<String, LockedMessage> drafts;
     private @Nullable BaseLock base;
+    private boolean hasUncheckedBlocks;
 
     /**
      * Reads the lock, which is empty when there is no file.
@@ -51,9 +52,17 @@ public final class WireLock {
         this.drafts = new TreeMap<>(stored.drafts());
     }
 
-    /** Compares the messages that are added from now on with an earlier lock too. */
-    public void compareWith(String baseFile) {
-        base = new BaseLock(baseFile, anchor, diagnostics);
+    /**
+     * Compares the messages that are added from now on with an earlier lock too.
+     *
+     * @param isStrict whether a version or block that the lock no longer has is an error instead of a note
+     */
+    public void compareWith(String baseFile, boolean isStrict) {
+        // A lock that was never committed has no base in CI either, and checkUpToDate reports the actual cause.
+        boolean isUncommitted = isStrict && BaseLock.isMissing(file) && BaseLock.isMissing(baseFile);
+        if (!isUncommitted) {
+            base = new BaseLock(baseFile, isStrict, anchor, diagnostics);
+        }
     }
 
     /** The records whose messages are locked. */
@@ -186,7 +195,7 @@ public final class WireLock {
                         name(),
                         record.substring(record.lastIndexOf('.') + 1)));
         if (base != null && diagnostics.isClean()) {
-            base.noteDeleted(updated.keySet(), anchor);
+            base.reportDeleted(updated.keySet(), anchor);
         }
         return diagnostics;
     }
@@ -210,9 +219,9 @@ public final class WireLock {
 
     /** Prints a note for each block that is not checked, because its record is now in a dependency. */
     public void noteMoved(Predicate<String> isInDependency) {
-        updated.keySet().stream()
-                .filter(isInDependency)
-                .forEach(record -> diagnostics.report(anchor, LockProblem.LOCK_RECORD_MOVED, record, name()));
+        List<String> moved = updated.keySet().stream().filter(isInDependency).toList();
+        moved.forEach(record -> diagnostics.report(anchor, LockProblem.LOCK_RECORD_MOVED, record, name()));
+        hasUncheckedBlocks = !moved.isEmpty();
     }
 
     /** Reports a missing file, with which any edit would pass, and returns all diagnostics so far. */
@@ -233,6 +242,14 @@ public final class WireLock {
         String state =
                 Files.exists(Path.of(file)) ? "is out of date for " + String.join(", ", changed) : "does not exist";
         diagnostics.report(anchor, LockProblem.LOCK_OUT_OF_DATE, file, state);
+        return diagnostics;
+    }
+
+    /** Writes a receipt beside the base if every block has passed its checks, and returns all diagnostics so far. */
+    public Diagnostics writeReceipt() {
+        if (base != null && !hasUncheckedBlocks && diagnostics.isClean()) {
+            base.writeReceipt(anchor);
+        }
         return diagnostics;
     }
 
