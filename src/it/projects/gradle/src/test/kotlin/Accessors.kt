@@ -18,11 +18,7 @@ external fun Project.dependencies(block: DependencyHandler.() -> Unit)
 
 external fun DependencyHandler.implementation(notation: Any): Dependency?
 
-external fun DependencyHandler.compileOnly(notation: Any): Dependency?
-
 external fun DependencyHandler.annotationProcessor(notation: Any): Dependency?
-
-external fun DependencyHandler.testCompileOnly(notation: Any): Dependency?
 
 external fun DependencyHandler.testAnnotationProcessor(notation: Any): Dependency?
 

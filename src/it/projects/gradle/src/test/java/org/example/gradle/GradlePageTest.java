@@ -42,11 +42,11 @@ class GradlePageTest {
         return new GradleProject(folder, home);
     }
 
-    /** Returns the page's build file, alone and with the addition for custom schemas. */
+    /** Returns the page's build file, alone, with the addition for custom schemas, and with that for tests. */
     static List<String> buildFiles() {
         List<String> blocks = PAGE.blocks("kotlin");
-        assertEquals(2, blocks.size());
-        return List.of(blocks.get(0), blocks.get(0) + "\n" + blocks.get(1));
+        assertEquals(3, blocks.size());
+        return List.of(blocks.get(0), blocks.get(0) + "\n" + blocks.get(1), blocks.get(0) + "\n" + blocks.get(2));
     }
 
     private void copy(Path from, Path to) throws IOException {
@@ -149,6 +149,7 @@ class GradlePageTest {
         developer.compile("compileJava");
         Files.writeString(folder.resolve("wire.lock.base"), Files.readString(lock));
         ci.compile("compileJava");
+        assertTrue(Files.exists(folder.resolve("wire.lock.base.checked")));
 
         writeOrder("String id");
         Files.writeString(lock, first);
@@ -171,7 +172,7 @@ class GradlePageTest {
     @Test
     void versionsTestsAndOptions() throws IOException {
         copy(PROJECTS.resolve("gradle/parcels"), folder);
-        GradleProject project = project(buildFiles().get(0));
+        GradleProject project = project(buildFiles().get(2));
 
         project.compile("compileJava");
         project.compile("compileTestJava");

@@ -1,0 +1,223 @@
+package org.example.lockcheck;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.support.Page;
+import java.nio.file.Path;
+import java.util.List;
+import org.example.lockcheck.Shop.Result;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs chapter 3's script. Each test starts on a branch of main, whose last commit has added the field {@code coupon}. */
+class CiScriptTest {
+
+    private static final Page SECTION = Page.read("guide/03-change-an-api.md").section("Use the lock in a team");
+    private static final String PULL_REQUEST = "BASE=origin/main";
+    private static final String PUSH = "BASE=$(git rev-parse main)";
+    private static final String OVERRIDE = "Wire-Lock-Override: never deployed";
+
+    @TempDir
+    private static Path directory;
+
+    private static Shop shop;
+
+    @BeforeAll
+    static void deployTwoReleases() throws Exception {
+        shop = new Shop(directory);
+        shop.succeed("mvn compile");
+        commit("First");
+        shop.writeOrder("shop", "String id, String coupon");
+        shop.succeed("mvn clean compile -pl events");
+        commit("Add coupon");
+        shop.succeed("git update-ref refs/remotes/origin/main main");
+    }
+
+    @BeforeEach
+    void startABranch() throws Exception {
+        shop.succeed("git checkout -qf -B work main && git clean -qfdx :/");
+    }
+
+    @Test
+    void aRevertedFieldFailsUntilItIsOverridden() throws Exception {
+        shop.succeed("git revert --no-edit HEAD");
+        assertFails(PULL_REQUEST, "[LockBaseChanged]");
+
+        commit(OVERRIDE);
+        assertPasses(PULL_REQUEST);
+    }
+
+    @Test
+    void aBranchBehindMainPassesButFailsAsAForcedPush() throws Exception {
+        shop.succeed("git reset -q --hard main~1");
+        commit("Unrelated");
+
+        assertPasses(PULL_REQUEST);
+        assertFails(PUSH, "[LockBaseChanged]");
+    }
+
+    @Test
+    void aForcedPushDoesNotReuseTheOverrideOfARewrittenCommit() throws Exception {
+        shop.write("notes.txt", "text");
+        commit(OVERRIDE);
+        String before = shop.succeed("git rev-parse HEAD").strip();
+        shop.succeed("git reset -q --hard main && git rm -q api/wire.lock");
+        commit("Delete a lock");
+        shop.succeed("git cherry-pick " + before);
+
+        assertFails("BASE=" + before, "To delete or move a lock");
+    }
+
+    @Test
+    void aMissingBaseFails() throws Exception {
+        commit(OVERRIDE);
+        assertFails("BASE=" + "1".repeat(40), "is not in this clone");
+        assertFails("BASE=", "is not in this clone");
+        assertFails("unset BASE", "BASE");
+
+        shop.succeed("git clone -q --depth 1 --no-single-branch \"file://$PWD/..\" ../../shallow");
+        assertFails("cd ../../shallow/*/; " + PULL_REQUEST, "has no merge base");
+    }
+
+    @Test
+    void aModuleWithItsOwnArgumentsIsStillChecked() throws Exception {
+        shop.addToPom(
+                "api",
+                Shop.compiler("<configuration><compilerArgs><arg>-parameters</arg></compilerArgs></configuration>"));
+        shop.replace("api/src/main/java/pay/PayRequest.java", "int cents", "long cents");
+        commit("Widen cents");
+
+        assertFails(PULL_REQUEST, "[LockFieldChanged]");
+    }
+
+    @Test
+    void lostArgumentsFailDespiteTestSourcesAStaleReceiptAndTheOverride() throws Exception {
+        shop.replace("pom.xml", " combine.children=\"append\"", "");
+        shop.addToPom("api", Shop.compiler("""
+                <executions><execution><id>default-compile</id>
+                  <configuration><compilerArgs><arg>-parameters</arg></compilerArgs></configuration>
+                </execution></executions>
+                """));
+        shop.replace("api/src/main/java/pay/PayRequest.java", "int cents", "long cents");
+        commit(OVERRIDE);
+
+        assertFails(
+                "touch api/wire.lock.base.checked; " + PUSH,
+                "BUILD SUCCESS",
+                "No compilation checked all of api/wire.lock");
+    }
+
+    @Test
+    void aMoveToAnotherPackagePasses() throws Exception {
+        shop.succeed("git rm -qr events/src/main/java/shop");
+        shop.writeOrder("orders", "String id, String coupon");
+        shop.replace("events/wire.lock", "shop.Order:", "orders.Order:");
+        commit("Move Order");
+
+        assertPasses(PUSH);
+    }
+
+    @Test
+    void aNewLockPassesOnlyOnceItIsCommitted() throws Exception {
+        String lock = shop.read("events/wire.lock");
+        shop.succeed("git rm -q events/wire.lock");
+        commit("Before the lock");
+        String base = "BASE=" + shop.succeed("git rev-parse HEAD");
+        assertFails(base, "[LockOutOfDate]", "wire.lock does not exist");
+
+        shop.write("events/wire.lock", lock);
+        assertFails(base, "Commit these locks first.");
+
+        commit("Add the lock");
+        assertPasses(base);
+    }
+
+    @Test
+    void anUnrecordedFieldFailsAlsoIfAnEarlierBuildHasUpdatedTheLock() throws Exception {
+        String updated = shop.read("events/wire.lock");
+        shop.succeed("git reset -q --hard main~1");
+        shop.writeOrder("shop", "String id, String coupon");
+        commit("Add coupon without the lock");
+        assertFails(PULL_REQUEST, "[LockOutOfDate]");
+
+        shop.write("events/wire.lock", updated);
+        assertFails(PULL_REQUEST, "Commit these locks first.");
+    }
+
+    @Test
+    void aDeletedLastMessageFailsUntilItIsOverridden() throws Exception {
+        shop.succeed("git rm -qr events/src/main/java/shop");
+        commit("Delete Order");
+        assertFails(PULL_REQUEST, "[LockMessageGone]");
+
+        shop.write("events/wire.lock", "");
+        commit("Delete its block");
+        assertFails(PULL_REQUEST, "[LockBaseUnlocked]", "Wire-Lock-Override: <reason>");
+
+        commit(OVERRIDE);
+        assertPasses(PULL_REQUEST);
+    }
+
+    @Test
+    void aDeletedLockFailsUntilItIsOverridden() throws Exception {
+        shop.succeed("git rm -qr events/src/main/java/shop events/wire.lock");
+        commit("Delete Order and its lock");
+        assertFails(PULL_REQUEST, "events/wire.lock", "To delete or move a lock");
+
+        commit(OVERRIDE);
+        assertChecks(PULL_REQUEST, List.of("api/wire.lock"));
+    }
+
+    @Test
+    void movingTheProjectDoesNotMakeItsLocksNew() throws Exception {
+        shop.succeed("mkdir ../store && git mv pom.xml events api ../store");
+        commit("Move the project");
+
+        assertFails("cd ../store; " + PULL_REQUEST, "To delete or move a lock");
+    }
+
+    @Test
+    void aLockOutsideTheBuildFailsUntilItIsExcluded() throws Exception {
+        shop.write("examples/first steps/wire.lock", shop.read("api/wire.lock"));
+        shop.write("../other/wire.lock", shop.read("api/wire.lock"));
+        commit("Add an example and another project");
+        assertFails(PULL_REQUEST, "No compilation checked all of examples/first steps/wire.lock");
+
+        String arguments =
+                Page.matches("`sh check-lock.sh (.+?)`", SECTION.text()).get(0);
+        assertPasses("set -- " + arguments + "; " + PULL_REQUEST);
+    }
+
+    private static void commit(String message) throws Exception {
+        shop.succeed("git add -A && git commit -q --allow-empty -m '" + message + "'");
+    }
+
+    private static void assertPasses(String setup) throws Exception {
+        assertChecks(setup, List.of("api/wire.lock", "events/wire.lock"));
+    }
+
+    private static void assertChecks(String setup, List<String> locks) throws Exception {
+        Result result = runScript(setup);
+        assertEquals(0, result.status(), result.output());
+        assertEquals(locks, Page.matches("Checked (.+)\\.", result.output()));
+    }
+
+    private static void assertFails(String setup, String... messages) throws Exception {
+        Result result = runScript(setup);
+        assertNotEquals(0, result.status(), result.output());
+        for (String message : messages) {
+            assertTrue(result.output().contains(message), result.output());
+        }
+    }
+
+    private static Result runScript(String setup) throws Exception {
+        String before = shop.succeed("git status --porcelain");
+        Result result = shop.run(setup + "\n" + SECTION.blocks("sh").get(0));
+        assertEquals(before, shop.succeed("git status --porcelain"), "the script must leave no files behind");
+        return result;
+    }
+}

@@ -1,0 +1,81 @@
+package org.example.lockcheck;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.support.Page;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Combines the manual's pom with what real projects have around it. */
+class PomTest {
+
+    private static final String LOMBOK = """
+            <configuration><annotationProcessorPaths><path>
+              <groupId>org.projectlombok</groupId><artifactId>lombok</artifactId><version>%s</version>
+            </path></annotationProcessorPaths></configuration>
+            """.formatted(System.getProperty("lombok.version"));
+
+    private Shop shop;
+
+    @BeforeEach
+    void createTheProject(@TempDir Path directory) throws Exception {
+        shop = new Shop(directory);
+    }
+
+    @Test
+    void anExecutionThatListsLombokKeepsTheProcessor() throws Exception {
+        // Spring Initializr writes this execution.
+        shop.replace(
+                "pom.xml",
+                "</configuration>",
+                "</configuration><executions><execution><id>default-compile</id>" + LOMBOK
+                        + "</execution></executions>");
+
+        assertGeneratesCodecAndLock();
+    }
+
+    @Test
+    void aParentThatListsLombokKeepsTheProcessor() throws Exception {
+        shop.writePom("company", "<packaging>pom</packaging>" + Shop.compiler(LOMBOK));
+        shop.addToPom(".", "<parent>" + Shop.coordinates("company") + "<relativePath>company</relativePath></parent>");
+
+        assertGeneratesCodecAndLock();
+    }
+
+    private void assertGeneratesCodecAndLock() throws Exception {
+        shop.succeed("mvn compile -pl events && ls events/target/classes/shop/OrderCodec.class events/wire.lock");
+    }
+
+    @Test
+    void aModuleThatOnlyUsesAMessageCompilesWithoutWarnings() throws Exception {
+        String version = Page.matches("compiler-plugin</artifactId>\\s*(<version>.*)", shop.read("pom.xml"))
+                .get(0);
+        // It has no parent, from which it would inherit the annotations in any scope.
+        shop.writePom(
+                "till",
+                "<dependencies><dependency>" + Shop.coordinates("api") + "</dependency></dependencies>"
+                        + Shop.compiler(
+                                version
+                                        + "<configuration><release>17</release><failOnWarning>true</failOnWarning></configuration>"));
+        shop.write("till/src/main/java/Till.java", "class Till { Object request = new pay.PayRequest(1); }");
+        shop.replace("pom.xml", "<module>events</module>", "<module>till</module>");
+
+        shop.succeed("mvn compile && ls till/target/classes/Till.class");
+    }
+
+    @Test
+    void theReleaseRecipeWritesTheLockAfterAnEarlierBuild() throws Exception {
+        shop.replace("pom.xml", "<lock.mode>update", "<lock.mode>compare");
+        shop.write("events/wire.lock", "");
+        shop.succeed("mvn compile -pl events");
+        assertEquals("", shop.read("events/wire.lock"));
+
+        String modes = Page.read("reference/lock.md").section("Modes").text();
+        shop.succeed(Page.matches("To release, run `(.+?)`", modes).get(0) + " -pl events");
+
+        assertTrue(shop.read("events/wire.lock").contains("shop.Order"));
+    }
+}
