@@ -19,5 +19,5 @@ class Input {
 
     @KafkaMessage(apiKey = 901, type = MessageType.REQUEST, versions = "0-4")
     record OldRequest(@KafkaField(tag = 0, versions = "1-4") String rackId) {}
-    //                                  ^ [TagBeforeFlexible] Tagged fields require flexible versions, but this message has none. Raise the message to "0-5" with `flexible = "5+"`. Then write `versions = "5+"` on a new field, or `versions = "1+"` and `tagged = "5+"` on a released untagged field. Make an existing version flexible only if it is unreleased.
+    //                                  ^ [TagBeforeFlexible] Tagged fields require flexible versions, but this message has none. Raise the message to "0-5" with `flexible = "5+"`. Then write `versions = "5+"` on a new field, or `versions = "1+"` and `tagged = "5+"` on a released untagged field. Make an existing version flexible only if it is unreleased, or to match an existing protocol.
 }

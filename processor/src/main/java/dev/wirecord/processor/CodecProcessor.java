@@ -52,6 +52,7 @@ public final class CodecProcessor extends AbstractProcessor {
     private final Set<String> withCurrentCodec = new HashSet<>();
     private CompanionWriter companions;
     private MissingTypes missingTypes;
+    private MissingMessageCheck missingMessage;
     private boolean wroteCodec;
     private TypeElement awaitingLombok;
 
@@ -89,6 +90,7 @@ public final class CodecProcessor extends AbstractProcessor {
             ClassOutput output = new ClassOutput(processingEnv, CodecProcessor.class);
             companions = new CompanionWriter(processingEnv, compiled, output, reporter);
             missingTypes = new MissingTypes(processingEnv, compiled, reporter);
+            missingMessage = new MissingMessageCheck(processingEnv, compiled, output, reporter);
             waiting.addAll(StaleCodecs.find(processingEnv, compiled, output));
             addEarlierMessages(round, output);
         }
@@ -99,6 +101,7 @@ public final class CodecProcessor extends AbstractProcessor {
         waiting.clear();
         MessageAnnotations.ALL.forEach(annotation -> types.addAll(annotatedTypes(round, annotation)));
         types.addAll(annotatedTypes(round, KafkaStruct.class));
+        missingMessage.add(round, types);
         wroteCodec = false;
         for (TypeElement type : inBuilderOrder(types)) {
             InternalErrors.guard(processingEnv, reporter, type, () -> {
@@ -112,6 +115,7 @@ public final class CodecProcessor extends AbstractProcessor {
         // An error ends the rounds early, before other processors have written their types.
         if (round.processingOver() && !round.errorRaised()) {
             missingTypes.finish();
+            missingMessage.finish();
         }
         // Lombok starts another round itself, but only under javac, and only if it is enabled.
         if (awaitingLombok != null && !wroteCodec) {

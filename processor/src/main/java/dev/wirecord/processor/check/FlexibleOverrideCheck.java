@@ -25,15 +25,15 @@ final class FlexibleOverrideCheck implements MessageCheck {
 
     private static void checkField(
             FieldDeclaration field, MessageDeclaration declaration, Versions message, Diagnostics diagnostics) {
-        boolean isMisplaced = message.isNone()
-                && !Ranges.read(field.flexible()).orElse(Versions.NONE).isNone();
+        Versions written = Ranges.read(field.flexible()).orElse(Versions.NONE);
+        boolean isMisplaced = message.isNone() && !written.isNone();
         if (!KafkaTypes.isStringOrBytes(field)) {
             diagnostics.report(
                     field.flexible().anchor(),
                     Problem.FLEXIBLE_OVERRIDE_TYPE,
                     field.component(),
                     KafkaTypes.described(field),
-                    isMisplaced ? ". " + TagAdvice.becomeFlexible(declaration) : "");
+                    isMisplaced ? ". " + TagAdvice.becomeFlexible(declaration, written) : "");
             return;
         }
         Ranges.read(field.flexible())
@@ -44,7 +44,7 @@ final class FlexibleOverrideCheck implements MessageCheck {
                         own,
                         message,
                         isMisplaced
-                                ? "Remove `flexible` here. " + TagAdvice.becomeFlexible(declaration)
+                                ? "Remove `flexible` here. " + TagAdvice.becomeFlexible(declaration, written)
                                 : "Restore the released attributes, or for a new field write \""
                                         + message.intersect(own) + "\""));
     }

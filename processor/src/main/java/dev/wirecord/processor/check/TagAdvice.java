@@ -11,12 +11,13 @@ final class TagAdvice {
 
     private TagAdvice() {}
 
-    /** Explains how to reserve the tag of a deleted field. */
-    static String retire(StructDeclaration struct, int tag) {
-        return struct.element() == null
+    /** Explains how to fill a gap, which is a deleted field or one that was never declared. */
+    static String fillGap(StructDeclaration struct, int tag) {
+        String deleted = struct.element() == null
                 ? "If a tagged field was deleted, restore it and keep it in the schema"
                 : "If a tagged component was deleted, restore it unchanged in a nested record: "
                         + "`@KafkaRetired record Retired(@KafkaField(tag = " + tag + ") ...) {}`";
+        return "To match an existing protocol, declare the fields of the lower tags too. " + deleted;
     }
 
     /** Explains how to tag a field of a message without flexible versions. */
@@ -25,15 +26,19 @@ final class TagAdvice {
         int next = raised.highest();
         return "Raise the message to \"" + raised + "\" with " + from("flexible", next) + ". Then write "
                 + newField(field, next) + " on a new field, or " + releasedField(field, next)
-                + " on a released untagged field. Make an existing version flexible only if it is unreleased";
+                + " on a released untagged field. Make an existing version flexible only if it is unreleased,"
+                + " or to match an existing protocol";
     }
 
     /** Explains how to make a message flexible, for a user who wrote the attribute on a field instead. */
-    static String becomeFlexible(MessageDeclaration message) {
-        Versions raised = withNewVersion(message, 0);
-        return "To make the message flexible, raise it to \"" + raised + "\" and write "
-                + from("flexible", raised.highest())
-                + " on the message. Make an existing version flexible only if it is unreleased";
+    static String becomeFlexible(MessageDeclaration message, Versions written) {
+        Versions raised = withNewVersion(message, written.lowest());
+        String raise =
+                "raise the message to \"" + raised + "\" and write " + from("flexible", raised.highest()) + " on it";
+        return written.lowest() == raised.highest()
+                ? "Then " + raise
+                : "For a new record or to match an existing protocol, write " + from("flexible", written.lowest())
+                        + " on the message. If you have released these versions without it, " + raise;
     }
 
     /** Explains how to move a tag into the flexible versions. */

@@ -105,7 +105,7 @@ final class TagCheck implements MessageCheck {
                         Problem.TAG_GAP,
                         tag,
                         gap(gapStart, gapEnd),
-                        TagAdvice.retire(struct, gapStart),
+                        TagAdvice.fillGap(struct, gapStart),
                         expected);
             }
             previous = tag;

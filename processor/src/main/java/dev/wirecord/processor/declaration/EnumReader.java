@@ -37,9 +37,14 @@ final class EnumReader {
 
     JavaType read(TypeUse use) {
         context.requireAccessible(type, use.anchor());
-        return check(use.anchor())
-                .map(TypeReader::scalar)
-                .orElseGet(() -> JavaType.unsupported(ClassName.get(type), null));
+        Optional<Conversion> conversion = check(use.anchor());
+        // An event has no Kafka counterpart whose bytes it must match.
+        if (!context.isEvent() && conversion.orElse(null) instanceof NamedEnumConversion) {
+            TypeHints.forKafkaEnum(type)
+                    .ifPresent(hint ->
+                            context.report(use.anchor(), TypeProblem.ENUM_FROM_KAFKA, type.getSimpleName(), hint));
+        }
+        return conversion.map(TypeReader::scalar).orElseGet(() -> JavaType.unsupported(ClassName.get(type), null));
     }
 
     /**

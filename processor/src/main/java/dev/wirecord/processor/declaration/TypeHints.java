@@ -2,6 +2,7 @@ package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.JsonConversion;
+import java.util.Optional;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -18,7 +19,20 @@ final class TypeHints {
     static final String JSON_DEPENDENCY =
             ADAPTER + ", or add the dependency dev.wirecord:wirecord-json to store it as JSON";
 
+    private static final String KAFKA_PACKAGE = "org.apache.kafka.common.";
+
     private TypeHints() {}
+
+    /** Returns the replacement for an enum of kafka-clients, or empty for any other enum. */
+    static Optional<String> forKafkaEnum(TypeElement type) {
+        String qualified = type.getQualifiedName().toString();
+        if (qualified.equals(KAFKA_PACKAGE + "protocol.Errors")) {
+            return Optional.of("dev.wirecord.conversation.KafkaError");
+        }
+        return qualified.startsWith(KAFKA_PACKAGE)
+                ? Optional.of(ADAPTER + " that converts it to its code")
+                : Optional.empty();
+    }
 
     static String forType(TypeMirror type) {
         TypeName name = TypeNames.of(type);
@@ -32,6 +46,13 @@ final class TypeHints {
                     : TypeNames.simple(wildcard.getExtendsBound());
         }
         String qualified = TypeNames.qualified(type);
+        if (qualified.equals(KAFKA_PACKAGE + "Uuid")) {
+            return "java.util.UUID";
+        }
+        // MemoryRecords and its interfaces, whose subpackage depends on the Kafka release.
+        if (qualified.startsWith(KAFKA_PACKAGE + "record.") && qualified.endsWith("Records")) {
+            return "dev.wirecord.record.Records";
+        }
         if (qualified.startsWith("java.util.") && simple.contains("<")) {
             String arguments = simple.substring(simple.indexOf('<'));
             if (qualified.matches(".*(Set|Map)")) {

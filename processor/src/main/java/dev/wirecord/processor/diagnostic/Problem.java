@@ -10,7 +10,7 @@ import javax.tools.Diagnostic.Kind;
  * a slip, and a note about what may be one; {@code @SuppressWarnings("wirecord")} says that it is meant.
  *
  * <p>The checks do not know which versions are released. Advice that preserves the wire format comes first, and any other
- * advice names its condition.
+ * advice names its condition. Advice for matching an existing protocol may precede it.
  */
 public enum Problem implements ProblemType {
     NOT_A_RECORD("A %3$s must be a record, but %1$s is %2$s. Declare it as `record %1$s(...)`%4$s."),
@@ -119,6 +119,9 @@ public enum Problem implements ProblemType {
             "%s holds the unknown tagged fields, so @KafkaField does not apply to it. Remove @KafkaField."),
     STRAY_FIELD(
             "@KafkaField works only on fields that are stored, but %s is %s. Remove the annotation, or move it to a component or an instance field."),
+    FIELD_WITHOUT_MESSAGE(
+            Kind.NOTE,
+            "%s has @KafkaField, but no codec is generated, because this module has no message or event. Add @KafkaMessage or @KafkaEvent to the outermost record, or @KafkaStruct if the message is in another module."),
 
     SCHEMA_CLASSES_STALE(
             "The records of package %s cannot be imported again, because javac has already loaded their old class files, and would mix the two. Clean the build, as with `mvn clean` or IntelliJ IDEA's \"Rebuild Project\". If a jar on the class path has these classes, remove it or rename the package."),

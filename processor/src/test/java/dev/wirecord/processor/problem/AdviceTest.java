@@ -58,6 +58,27 @@ class AdviceTest {
         assertRoundTrip(CompiledCode.of(fixed).codec("Bill"), hex);
     }
 
+    @ParameterizedTest
+    @CsvSource({"String, 3+", "long, 3+", "String, 3-4"})
+    void offersTheFlexibleRangeOfAFieldForTheMessageFirst(String type, String range) {
+        String advice =
+                messages(compile("versions = \"0-4\"", "@KafkaField(flexible = \"" + range + "\") " + type + " a"));
+        assertTrue(
+                advice.endsWith(
+                        ". For a new record or to match an existing protocol, write `flexible = \"3+\"` on the message."
+                                + " If you have released these versions without it,"
+                                + " raise the message to \"0-5\" and write `flexible = \"5+\"` on it."),
+                advice);
+    }
+
+    @Test
+    void raisesTheMessageToTheFlexibleRangeOfAField() {
+        String advice = messages(compile("versions = \"0-1\"", "@KafkaField(flexible = \"3+\") String a"));
+        assertTrue(
+                advice.endsWith("here. Then raise the message to \"0-3\" and write `flexible = \"3+\"` on it."),
+                advice);
+    }
+
     @Test
     void neverOffersAGapToANewField() {
         String advice = messages(compile(

@@ -1,0 +1,3 @@
+package org.apache.kafka.common.protocol;
+
+public enum Errors { NONE }

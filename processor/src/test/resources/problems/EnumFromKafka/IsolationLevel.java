@@ -1,0 +1,3 @@
+package org.apache.kafka.common;
+
+public enum IsolationLevel { READ_UNCOMMITTED }

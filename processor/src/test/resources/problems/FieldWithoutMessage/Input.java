@@ -1,0 +1,14 @@
+package org.example;
+
+import dev.wirecord.annotation.*;
+
+class Input {
+
+    @SuppressWarnings("wirecord")
+    record Audit(@KafkaField(versions = "1+") int id) {}
+
+    record Order(@KafkaField(versions = "1+") int id) {}
+ // ^ note [FieldWithoutMessage] Order has @KafkaField, but no codec is generated, because this module has no message or event. Add @KafkaMessage or @KafkaEvent to the outermost record, or @KafkaStruct if the message is in another module.
+
+    record Refund(@KafkaField(versions = "1+") int id) {}
+}
