@@ -46,8 +46,14 @@ final class ClientCall {
         return usage;
     }
 
-    boolean isProduce() {
-        return apiKey == ApiKeys.PRODUCE;
+    /** Returns whether this is a Produce request with acks other than 0. The call must not have been released. */
+    boolean isProduceWithAcks() {
+        try {
+            return apiKey == ApiKeys.PRODUCE
+                    && new Conversation().request(frame()).expectsResponse();
+        } catch (KafkaCodecException malformedHeader) {
+            return false;
+        }
     }
 
     ByteBuffer frame() {
@@ -87,7 +93,8 @@ final class ClientCall {
     }
 
     /** Returns what the client gets, or null while the filters or the broker are at work. */
-    @Nullable Response response() {
+    @Nullable
+    Response response() {
         return response;
     }
 

@@ -292,7 +292,8 @@ final class FilterSession {
             limits.dropFilters(call.usage());
         }
         if (response.closesConnection()) {
-            awaitsProducer |= !inputEnded && call.isProduce();
+            // With acks=0 there is no response to protect, and a producer that never reads notices only a reset.
+            awaitsProducer |= !inputEnded && call.isProduceWithAcks();
             discardInput();
         }
     }
