@@ -3,18 +3,21 @@ package dev.wirecord.netty;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.FilterConnection;
 import dev.wirecord.net.filter.RequestMetrics;
+import dev.wirecord.net.internal.limits.ThrottledLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.UnsupportedMessageTypeException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -48,7 +51,10 @@ import org.jspecify.annotations.Nullable;
  * finished and the channel is then closed; this handler enables {@link ChannelOption#ALLOW_HALF_CLOSURE} for that. {@code
  * close()} forwards nothing more, but first sends the responses that were written before it. Either waits at most 30 seconds.
  * If a Produce request ends the connection, the handler closes its output, and within the same limit waits for the client to
- * close, so that the producer gets its earlier responses.
+ * close, so that the producer gets its earlier responses. With {@code acks=0} it does not wait.
+ *
+ * <p><b>Exceptions.</b> As the last handler, this one logs an {@code IOException} at DEBUG, and a {@code DecoderException} at
+ * INFO, at most once per second. It passes on other exceptions. A later handler or an {@code EmbeddedChannel} gets all of them.
  *
  * <p>Filters are called on the handler's executor, normally the event loop, and their stages of {@code next.send} and {@code
  * context.send} complete there. They may send and complete on any thread. They see the client certificate that an {@link
@@ -71,6 +77,8 @@ import org.jspecify.annotations.Nullable;
  * copy the whole frame.
  */
 public final class KafkaFilterHandler extends ChannelDuplexHandler {
+
+    private static final ThrottledLog LOG = new ThrottledLog(KafkaFilterHandler.class, Duration.ofSeconds(1));
 
     private final FilterChain chain;
     private final OptionalInt brokerId;
@@ -211,8 +219,16 @@ public final class KafkaFilterHandler extends ChannelDuplexHandler {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        session().endInput();
-        ctx.fireExceptionCaught(cause);
+        // Netty's tail would log a stack trace, whereas an EmbeddedChannel keeps the exception for its test.
+        boolean isLast = ctx.equals(ctx.pipeline().lastContext()) && !(ctx.channel() instanceof EmbeddedChannel);
+        if (isLast && ClientFailures.isStreamFailure(cause)) {
+            // Before closing, because a closed channel may have no remote address.
+            ClientFailures.log(LOG, ctx.channel(), cause);
+            session().endInput();
+        } else {
+            session().endInput();
+            ctx.fireExceptionCaught(cause);
+        }
     }
 
     @Override

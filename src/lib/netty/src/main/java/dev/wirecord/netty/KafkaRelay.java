@@ -14,10 +14,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
-import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -244,22 +242,11 @@ public final class KafkaRelay extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext client, Throwable cause) {
-        LOG.logOneLine(
-                levelOf(cause),
-                "client",
-                "Closing the connection from " + client.channel().remoteAddress(),
-                cause);
+        ClientFailures.log(LOG, client.channel(), cause);
         // After a failure of the client's stream, the filter handler finishes the earlier requests and then closes.
-        if (!(cause instanceof IOException || cause instanceof DecoderException) || !isFiltered(client)) {
+        if (!ClientFailures.isStreamFailure(cause) || !isFiltered(client)) {
             var unused = client.close();
         }
-    }
-
-    private static Level levelOf(Throwable clientFailure) {
-        if (clientFailure instanceof IOException) {
-            return Level.DEBUG;
-        }
-        return clientFailure instanceof DecoderException ? Level.INFO : Level.WARNING;
     }
 
     /** The last handler of the broker's pipeline. */
