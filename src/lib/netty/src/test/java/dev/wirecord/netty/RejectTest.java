@@ -6,19 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.net.KafkaServer;
 import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterCall;
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.netty.ProductionServiceTest.NoteRequest;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.logging.Logger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A handler rejects a request whose response has no error field. */
+/** A handler rejects a request, with and without an error field in its response. */
 class RejectTest extends ServiceFixture {
 
     @ParameterizedTest
@@ -43,5 +49,28 @@ class RejectTest extends ServiceFixture {
         assertEquals(1, lines.size(), log::toString);
         assertTrue(
                 lines.get(0).matches("WARNING Closed the connection .* add a KafkaError component .*"), lines.get(0));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRejectionWithAResponseCountsAsResponded(Host host) throws Exception {
+        Filter rejecting = Filter.serve(
+                HeartbeatRequest.class, 0, 4, (request, context) -> context.reject(KafkaError.POLICY_VIOLATION));
+        CompletableFuture<RequestMetrics> metrics = new CompletableFuture<>();
+        InetSocketAddress server = host == Host.SERVER
+                ? start(KafkaServer.service().filter(rejecting).metrics(metrics::complete))
+                : listen(client -> client.pipeline()
+                        .addLast(
+                                new KafkaFrameDecoder(),
+                                KafkaFilterHandler.builder(FilterChain.of(rejecting))
+                                        .metrics(metrics::complete)
+                                        .build()));
+        try (Socket client = connect(server)) {
+            client.getOutputStream().write(KafkaFrames.heartbeat(1, "billing"));
+
+            assertEquals(
+                    RequestMetrics.Outcome.RESPONDED,
+                    metrics.get(TIMEOUT_SECONDS, SECONDS).outcome());
+        }
     }
 }

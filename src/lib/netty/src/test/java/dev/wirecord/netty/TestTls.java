@@ -30,12 +30,8 @@ final class TestTls {
     static {
         try {
             KeyStore store = selfSignedKeyStore();
-            KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-            keys.init(store, PASSWORD.toCharArray());
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(store);
             CONTEXT = SSLContext.getInstance("TLS");
-            CONTEXT.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            init(CONTEXT, store);
             CERTIFICATE = store.getCertificate("mykey");
         } catch (IOException | GeneralSecurityException | InterruptedException e) {
             throw new IllegalStateException(e);
@@ -58,7 +54,16 @@ final class TestTls {
         return socket;
     }
 
-    private static KeyStore selfSignedKeyStore() throws IOException, GeneralSecurityException, InterruptedException {
+    /** Makes a context present and trust the certificate of a key store. */
+    static void init(SSLContext context, KeyStore store) throws GeneralSecurityException {
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(store, PASSWORD.toCharArray());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(store);
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    }
+
+    static KeyStore selfSignedKeyStore() throws IOException, GeneralSecurityException, InterruptedException {
         Path directory = Files.createTempDirectory("tls");
         Path file = directory.resolve("alice.p12");
         try {
