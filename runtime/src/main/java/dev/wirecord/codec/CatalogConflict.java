@@ -18,7 +18,7 @@ import java.util.TreeSet;
  */
 final class CatalogConflict {
 
-    private static final String PROVIDER = "dev.wirecord.kafka.KafkaCodecs";
+    static final String PROVIDER = "dev.wirecord.kafka.KafkaCodecs";
 
     /** The resource in which each catalog has its artifact id. */
     private static final String MARKER = "META-INF/wirecord/catalog";

@@ -171,9 +171,13 @@ public final class CodecRegistry {
     /**
      * Returns what is known about a request or response, without loading its codec.
      *
-     * @throws UnknownApiException when the registry has no such message with that key
+     * @throws UnknownApiException when the registry has no such message with that key, or the type is neither request nor
+     *     response
      */
     public CodecEntry entry(MessageType type, int apiKey) {
+        if (type != MessageType.REQUEST && type != MessageType.RESPONSE) {
+            throw LookupErrors.notAnApi(type, apiKey, entries());
+        }
         CodecSlot slot = finder.index().find(type, apiKey);
         if (slot == null) {
             throw LookupErrors.noMessage(type, apiKey, finder.found());

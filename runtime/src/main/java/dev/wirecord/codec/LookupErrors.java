@@ -22,13 +22,19 @@ final class LookupErrors {
         String text = "two codecs for the " + claim + ": those of "
                 + first.entry().recordName() + " and " + second.entry().recordName();
         if (!first.entry().recordName().equals(second.entry().recordName())) {
-            text += ". Give your message another apiKey; Kafka's own keys are below 100";
+            text += first.entry().name().equals(second.entry().name())
+                    ? ". Both declare the same message: remove one, or use its codec's INSTANCE without a registry"
+                    : ". Give your message another apiKey; Kafka's own keys are below 100";
         }
         if (first.providerName().equals(second.providerName())) {
             return new DuplicateCodecException(text);
         }
+        // The user's codecs replace the catalog's, whatever the order of the class path.
+        boolean isCatalogLast = second.providerName().equals(CatalogConflict.PROVIDER);
+        String replaced = (isCatalogLast ? second : first).providerName();
+        String replacing = (isCatalogLast ? first : second).providerName();
         return new DuplicateCodecException(text + ". To let one provider replace the codecs of another, write"
-                + " CodecRegistry.of(new " + first.providerName() + "()).with(new " + second.providerName() + "())");
+                + " CodecRegistry.of(new " + replaced + "()).with(new " + replacing + "())");
     }
 
     static RuntimeException severalCatalogs(Set<String> artifacts) {
@@ -41,6 +47,17 @@ final class LookupErrors {
     static RuntimeException noMessage(MessageType type, int apiKey, List<CodecProvider> found) {
         return new UnknownApiException(
                 "no codec for a " + type.kafkaName() + " with API key " + apiKey + likelyCauses(found));
+    }
+
+    /** Explains a lookup by the type id of a log record, which is unique only within its log. */
+    static RuntimeException notAnApi(MessageType type, int apiKey, List<CodecEntry> entries) {
+        List<String> records = entries.stream()
+                .filter(entry -> type.hasApiKey() && entry.type() == type && entry.apiKey() == apiKey)
+                .map(CodecEntry::recordName)
+                .toList();
+        return new UnknownApiException("only requests and responses can be looked up by API key, but the type was "
+                + type.kafkaName() + ". Look up the codec by its record or name, or filter entries()"
+                + (records.isEmpty() ? "" : "; type id " + apiKey + " is used by " + String.join(" and ", records)));
     }
 
     static RuntimeException noRecord(Class<?> recordType, List<CodecProvider> found) {

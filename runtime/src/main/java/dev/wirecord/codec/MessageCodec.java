@@ -217,8 +217,10 @@ public abstract class MessageCodec<T> {
     }
 
     /**
-     * Encodes a value for storage, for example as a record key or value: a big-endian int16 version, then the body. Every
-     * later release reads this format.
+     * Encodes a value for storage: a big-endian int16 version, then the body. Every later release reads this format.
+     *
+     * <p>Do not use it for the keys of Kafka's internal topics, such as {@code __consumer_offsets}. Their prefix is the type
+     * id, so Kafka would read the version as another record type. Write {@link #apiKey()} as an int16, then the body.
      *
      * @throws UnsupportedVersionException if the message does not have that version, or the version cannot carry the
      *     value

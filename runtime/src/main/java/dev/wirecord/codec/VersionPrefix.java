@@ -5,6 +5,7 @@ import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.logical.ValueLimits;
+import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
 
 /** Reads the version-prefixed encoding: an int16 version, then the body and nothing else. */
@@ -48,13 +49,23 @@ final class VersionPrefix {
     }
 
     private static RuntimeException unknownVersion(MessageCodec<?> codec, int version) {
-        return new UnsupportedVersionException(codec.name() + ": unsupported version; " + bothSides(codec, version));
+        return new UnsupportedVersionException(
+                codec.name() + ": unsupported version; " + bothSides(codec, version) + typeIdAdvice(codec));
     }
 
     private static RuntimeException trailingBytes(MessageCodec<?> codec, int version, Input in) {
         return in.malformed("trailing bytes after the last field; " + bothSides(codec, version)
-                        + ", so the writer has another message or another definition of this version")
+                        + ", so the writer has another message or another definition of this version"
+                        + typeIdAdvice(codec))
                 .in(codec.name(), version);
+    }
+
+    private static String typeIdAdvice(MessageCodec<?> codec) {
+        return codec.type() == MessageType.COORDINATOR_KEY
+                ? ". Kafka prefixes a coordinator key with its type id (" + codec.apiKey() + " for " + codec.name()
+                        + "), not with its version: read the int16, and decode the rest with at("
+                        + codec.versions().lowest() + ").decode(..)"
+                : "";
     }
 
     private static String bothSides(MessageCodec<?> codec, int version) {
