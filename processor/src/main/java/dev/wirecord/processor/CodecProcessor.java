@@ -88,10 +88,16 @@ public final class CodecProcessor extends AbstractProcessor {
     private void process(RoundEnvironment round) {
         if (companions == null) {
             ClassOutput output = new ClassOutput(processingEnv, CodecProcessor.class);
-            companions = new CompanionWriter(processingEnv, compiled, output, reporter);
+            companions = new CompanionWriter(
+                    processingEnv,
+                    compiled,
+                    output,
+                    reporter,
+                    CodecProcessor.class.getName(),
+                    () -> MessagePipeline.findStale(processingEnv, compiled, output));
             missingTypes = new MissingTypes(processingEnv, compiled, reporter);
             missingMessage = new MissingMessageCheck(processingEnv, compiled, output, reporter);
-            waiting.addAll(StaleCodecs.find(processingEnv, compiled, output));
+            waiting.addAll(MessagePipeline.findStale(processingEnv, compiled, output));
             addEarlierMessages(round, output);
         }
         subclasses.add(round.getRootElements());
@@ -254,7 +260,7 @@ public final class CodecProcessor extends AbstractProcessor {
     }
 
     private SourceWriter writer() {
-        return new SourceWriter(processingEnv, CodecProcessor.class, reporter);
+        return new SourceWriter(processingEnv, CodecProcessor.class.getName(), reporter);
     }
 
     private Elements elements() {

@@ -21,21 +21,22 @@ final class CompanionClasses {
     private CompanionClasses() {}
 
     /** Returns whether Wirecord generates the companion of a record although a class already has its name. */
-    static boolean isReplaced(TypeElement existing, String record, CompiledTypes compiled, ClassOutput output) {
+    static boolean isReplaced(
+            TypeElement existing, String record, CompiledTypes compiled, ClassOutput output, String generator) {
         if (compiled.has(existing)) {
             // Our own output among the sources may be stale. Writing it again reports the conflict.
-            return isMarkedGenerated(existing);
+            return isMarkedGenerated(existing, generator);
         }
         // An unrelated class of a dependency is shadowed, like any class with the name of a compiled one.
         return hasGeneratedShape(existing) || (!output.has(existing) && !refersTo(existing, record));
     }
 
     /** Returns whether a source has our {@code @Generated}. */
-    private static boolean isMarkedGenerated(TypeElement type) {
+    private static boolean isMarkedGenerated(TypeElement type, String generator) {
         return AnnotationReader.of(type, Generated.class)
                 .texts("value", List.of())
                 .value()
-                .contains(CodecProcessor.class.getName());
+                .contains(generator);
     }
 
     /** Returns whether a class has the members of a generated one. Class files do not retain {@code @Generated}. */

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.Modifier;
@@ -31,19 +32,29 @@ final class CompanionWriter {
     private final CompiledTypes compiled;
     private final ClassOutput output;
     private final Reporter reporter;
+    private final String generator;
+    private final Supplier<List<String>> staleMessages;
     private final SourceWriter writer;
     private final Set<ClassName> seen = new HashSet<>();
     private final Set<String> withBuilder = new HashSet<>();
     private final List<StructModel> added = new ArrayList<>();
     private final List<StructModel> deferred = new ArrayList<>();
 
-    CompanionWriter(ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output, Reporter reporter) {
+    CompanionWriter(
+            ProcessingEnvironment environment,
+            CompiledTypes compiled,
+            ClassOutput output,
+            Reporter reporter,
+            String generator,
+            Supplier<List<String>> staleMessages) {
         this.environment = environment;
         this.elements = environment.getElementUtils();
         this.compiled = compiled;
         this.output = output;
         this.reporter = reporter;
-        this.writer = new SourceWriter(environment, CodecProcessor.class, reporter);
+        this.generator = generator;
+        this.staleMessages = staleMessages;
+        this.writer = new SourceWriter(environment, generator, reporter);
     }
 
     /** Adds a record, after the records inside it. Records of other modules get their companions there. */
@@ -142,11 +153,10 @@ final class CompanionWriter {
             return true;
         }
         // The builder of a message with a stale codec constructs the defaults of its structs, so it is stale too.
-        if (!compiled.has(record)
-                && !StaleCodecs.find(environment, compiled, output).contains(record.toString())) {
+        if (!compiled.has(record) && !staleMessages.get().contains(record.toString())) {
             return false;
         }
-        return CompanionClasses.isReplaced(existing, record.toString(), compiled, output);
+        return CompanionClasses.isReplaced(existing, record.toString(), compiled, output, generator);
     }
 
     /** Returns the records inside a message whose builders the message's builder can return. */

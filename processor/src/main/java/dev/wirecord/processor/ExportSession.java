@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** Connects the schema export to one compilation: decides whether it applies, and when its files are written. */
 final class ExportSession {
 
-    static final String OPTION = "wirecord.export";
-
     private final ProcessingEnvironment environment;
     private final CompiledTypes compiled;
     private final Reporter reporter;
@@ -40,9 +38,9 @@ final class ExportSession {
         this.environment = environment;
         this.compiled = compiled;
         this.reporter = reporter;
-        this.isEnabled = environment.getOptions().containsKey(OPTION);
+        this.isEnabled = environment.getOptions().containsKey(Options.EXPORT);
         // An option without a value maps to null.
-        this.path = Objects.toString(environment.getOptions().get(OPTION), "");
+        this.path = Objects.toString(environment.getOptions().get(Options.EXPORT), "");
         if (isEnabled) {
             JavacEnvironment.unwrap(environment).ifPresent(javac -> outcome = JavacOutcome.listen(javac));
         }
@@ -91,7 +89,7 @@ final class ExportSession {
 
     /** Checks whether the next compilation would import the exported files. */
     private boolean isImported(List<ListedMessage> messages) throws IOException {
-        String base = environment.getOptions().get(SchemasProcessor.SCHEMAS_OPTION);
+        String base = environment.getOptions().get(Options.SCHEMAS);
         if (base == null || !Files.exists(Path.of(path))) {
             return false;
         }

@@ -3,7 +3,6 @@ package dev.wirecord.processor;
 import dev.wirecord.processor.copy.Original;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.model.MessageModel;
-import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
 import org.jspecify.annotations.Nullable;
 
@@ -23,19 +22,4 @@ record ListedMessage(
         MessageDeclaration declaration,
         @Nullable Original original,
         boolean isComplete,
-        boolean isPending) {
-
-    static ListedMessage read(ProcessingEnvironment environment, CompiledTypes compiled, TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(environment, compiled);
-        MessageModel model = pipeline.run(type).orElse(null);
-        if (model == null) {
-            return new ListedMessage(type, null, null, null, false, pipeline.isUnresolved());
-        }
-        boolean isComplete = model.isRetired()
-                || environment
-                                .getElementUtils()
-                                .getTypeElement(model.codecName().canonicalName())
-                        != null;
-        return new ListedMessage(type, model, pipeline.declaration(), pipeline.original(), isComplete, !isComplete);
-    }
-}
+        boolean isPending) {}

@@ -18,19 +18,16 @@ import org.jspecify.annotations.Nullable;
 record LockOptions(
         @Nullable String file, String mode, @Nullable String base) {
 
-    static final String FILE = "wirecord.lock";
-    static final String MODE = "wirecord.lock.mode";
-    static final String BASE = "wirecord.lock.base";
-
     static LockOptions of(ProcessingEnvironment environment) {
         Map<String, String> options = environment.getOptions();
         // An option without a value maps to null.
-        String base = options.containsKey(BASE) ? Objects.toString(options.get(BASE), "") : null;
+        String base =
+                options.containsKey(Options.LOCK_BASE) ? Objects.toString(options.get(Options.LOCK_BASE), "") : null;
         // A pom can pass the option in every build, with the lock itself as its default.
         return new LockOptions(
-                options.get(FILE),
-                Objects.toString(options.getOrDefault(MODE, "update"), ""),
-                Objects.equals(base, options.get(FILE)) ? null : base);
+                options.get(Options.LOCK),
+                Objects.toString(options.getOrDefault(Options.LOCK_MODE, "update"), ""),
+                Objects.equals(base, options.get(Options.LOCK)) ? null : base);
     }
 
     /** Returns whether the file is only read, as in every mode but {@code update}. */
@@ -53,11 +50,19 @@ record LockOptions(
         if (!isReadOnly() && !mode.equals("update")) {
             diagnostics.report(anchor, LockProblem.LOCK_MODE, mode);
         } else if (isReadOnly() && file == null) {
-            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, MODE, mode, "wire lock", FILE);
+            diagnostics.report(
+                    anchor, LockProblem.LOCK_OPTION_MISSING, Options.LOCK_MODE, mode, "wire lock", Options.LOCK);
         } else if (base != null && file == null) {
-            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, BASE, base, "wire lock", FILE);
+            diagnostics.report(
+                    anchor, LockProblem.LOCK_OPTION_MISSING, Options.LOCK_BASE, base, "wire lock", Options.LOCK);
         } else if (isStrict() && base == null) {
-            diagnostics.report(anchor, LockProblem.LOCK_OPTION_MISSING, MODE, mode, "separate base lock", BASE);
+            diagnostics.report(
+                    anchor,
+                    LockProblem.LOCK_OPTION_MISSING,
+                    Options.LOCK_MODE,
+                    mode,
+                    "separate base lock",
+                    Options.LOCK_BASE);
         }
     }
 }

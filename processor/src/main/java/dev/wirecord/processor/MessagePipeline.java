@@ -7,6 +7,7 @@ import dev.wirecord.logical.Events;
 import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.processor.check.MessageChecks;
 import dev.wirecord.processor.check.ModelFactory;
+import dev.wirecord.processor.check.ResponseVersionsCheck;
 import dev.wirecord.processor.copy.CopyCheck;
 import dev.wirecord.processor.copy.Original;
 import dev.wirecord.processor.declaration.DeclarationReader;
@@ -55,6 +56,27 @@ final class MessagePipeline {
         this.compiled = compiled;
         this.elements = environment.getElementUtils();
         this.types = environment.getTypeUtils();
+    }
+
+    /** Reads a message for the provider, the lock and the export. */
+    static ListedMessage list(ProcessingEnvironment environment, CompiledTypes compiled, TypeElement type) {
+        MessagePipeline pipeline = new MessagePipeline(environment, compiled);
+        MessageModel model = pipeline.run(type).orElse(null);
+        if (model == null) {
+            return new ListedMessage(type, null, null, null, false, pipeline.isUnresolved());
+        }
+        boolean isComplete = model.isRetired()
+                || environment
+                                .getElementUtils()
+                                .getTypeElement(model.codecName().canonicalName())
+                        != null;
+        return new ListedMessage(type, model, pipeline.declaration(), pipeline.original(), isComplete, !isComplete);
+    }
+
+    /** Returns the names of the messages with a {@linkplain StaleCodecs stale codec}. */
+    static List<String> findStale(ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output) {
+        return StaleCodecs.find(
+                environment, compiled, output, type -> new MessagePipeline(environment, compiled).run(type));
     }
 
     /** Declares, checks and models a message; empty when there are problems, or a type is still to come. */
@@ -249,5 +271,12 @@ final class MessagePipeline {
             case ANNOTATION_TYPE -> "an annotation";
             default -> "a class";
         };
+    }
+
+    /** Runs the checks that compare messages with each other. */
+    static void checkTogether(List<ListedMessage> complete, Diagnostics diagnostics) {
+        DistinctKeys.check(complete, diagnostics);
+        ResponseVersionsCheck.check(
+                complete.stream().map(ListedMessage::declaration).toList(), diagnostics);
     }
 }

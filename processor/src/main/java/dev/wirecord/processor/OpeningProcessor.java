@@ -73,7 +73,7 @@ public final class OpeningProcessor extends AbstractProcessor {
     public synchronized void init(ProcessingEnvironment environment) {
         super.init(environment);
         OPENED.add(environment.getElementUtils());
-        boolean usesLock = environment.getOptions().keySet().stream().anyMatch(key -> key.startsWith(LockOptions.FILE));
+        boolean usesLock = environment.getOptions().keySet().stream().anyMatch(key -> key.startsWith(Options.LOCK));
         if (usesLock && LIBRARIES.stream().noneMatch(Library::isMissing)) {
             lockCheck = new OrphanedLockCheck();
         }
@@ -87,13 +87,13 @@ public final class OpeningProcessor extends AbstractProcessor {
     @Override
     public Set<String> getSupportedOptions() {
         return Set.of(
-                ProviderProcessor.PROVIDER_OPTION,
-                LockOptions.FILE,
-                LockOptions.MODE,
-                LockOptions.BASE,
-                SchemasProcessor.SCHEMAS_OPTION,
-                SchemasProcessor.RELEASED_OPTION,
-                ExportSession.OPTION);
+                Options.PROVIDER,
+                Options.LOCK,
+                Options.LOCK_MODE,
+                Options.LOCK_BASE,
+                Options.SCHEMAS,
+                Options.RELEASED_SCHEMAS,
+                Options.EXPORT);
     }
 
     @Override

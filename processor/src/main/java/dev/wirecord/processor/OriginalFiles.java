@@ -82,7 +82,7 @@ final class OriginalFiles {
     }
 
     private Optional<byte[]> inDirectory(String name) {
-        String directory = environment.getOptions().get(SchemasProcessor.SCHEMAS_OPTION);
+        String directory = environment.getOptions().get(Options.SCHEMAS);
         try {
             return directory == null ? Optional.empty() : Optional.of(Files.readAllBytes(Path.of(directory, name)));
         } catch (IOException | InvalidPathException e) {

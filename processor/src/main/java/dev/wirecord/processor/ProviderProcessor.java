@@ -1,6 +1,5 @@
 package dev.wirecord.processor;
 
-import dev.wirecord.processor.check.ResponseVersionsCheck;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
@@ -21,19 +20,17 @@ import javax.lang.model.util.Elements;
  * CodecRegistry.load()} finds it. Messages that an earlier compilation has left there are listed as well.
  *
  * <p>The provider is named after the first message by name: two compilations never share a record, so their providers
- * never clash on one class path. {@value #PROVIDER_OPTION} gives it another name, for a {@code provides} in a {@code
+ * never clash on one class path. {@value Options#PROVIDER} gives it another name, for a {@code provides} in a {@code
  * module-info} that should not change. Messages that other processors write when it is there already get one of their
  * own, named after the first of them in any case.
  *
- * <p>{@value LockOptions#FILE} names the wire lock. A refused edit is an error like any other, so that the codec written before
+ * <p>{@value Options#LOCK} names the wire lock. A refused edit is an error like any other, so that the codec written before
  * it never leaves the build.
  *
  * <p>Build tools hand both options to the compilation of tests, too. A provider or a lock that belongs to the main sources
  * is left to them.
  */
 public final class ProviderProcessor extends AbstractProcessor {
-
-    static final String PROVIDER_OPTION = "wirecord.provider";
 
     private final Set<String> messages = new TreeSet<>();
     private final Set<String> listed = new TreeSet<>();
@@ -65,7 +62,7 @@ public final class ProviderProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(PROVIDER_OPTION, LockOptions.FILE, LockOptions.MODE, LockOptions.BASE, ExportSession.OPTION);
+        return Set.of(Options.PROVIDER, Options.LOCK, Options.LOCK_MODE, Options.LOCK_BASE, Options.EXPORT);
     }
 
     @Override
@@ -106,10 +103,11 @@ public final class ProviderProcessor extends AbstractProcessor {
         if (lock == null) {
             output = new ClassOutput(processingEnv, ProviderProcessor.class);
             index = new MessageIndex(processingEnv, output);
-            messages.addAll(StaleCodecs.find(processingEnv, compiled, output));
+            messages.addAll(MessagePipeline.findStale(processingEnv, compiled, output));
             lock = new LockSession(processingEnv, compiled, reporter);
             export = new ExportSession(processingEnv, compiled, reporter);
-            providers = new ProviderWriter(processingEnv, compiled, output, reporter);
+            providers =
+                    new ProviderWriter(processingEnv, compiled, output, reporter, ProviderProcessor.class.getName());
         }
         lock.add(round);
         export.add(round);
@@ -142,14 +140,14 @@ public final class ProviderProcessor extends AbstractProcessor {
     private List<ListedMessage> readMessages() {
         return messages.stream()
                 .map(name ->
-                        ListedMessage.read(processingEnv, compiled, elements().getTypeElement(name)))
+                        MessagePipeline.list(processingEnv, compiled, elements().getTypeElement(name)))
                 .toList();
     }
 
     /** Lists those of the messages that no provider has. */
     private void writeProvider(List<ListedMessage> complete) {
         Diagnostics diagnostics = new Diagnostics();
-        checkTogether(complete, diagnostics);
+        MessagePipeline.checkTogether(complete, diagnostics);
         List<ListedMessage> earlier = earlier(complete);
         lock.check(complete, earlier, output, diagnostics);
         export.check(complete, earlier, output, diagnostics);
@@ -166,18 +164,11 @@ public final class ProviderProcessor extends AbstractProcessor {
         }
     }
 
-    /** Runs the checks that compare messages with each other. */
-    static void checkTogether(List<ListedMessage> complete, Diagnostics diagnostics) {
-        DistinctKeys.check(complete, diagnostics);
-        ResponseVersionsCheck.check(
-                complete.stream().map(ListedMessage::declaration).toList(), diagnostics);
-    }
-
     /** Returns the messages that are in the folder and not in this compilation, unless their API key has moved. */
     private List<ListedMessage> earlier(List<ListedMessage> current) {
         return index.others(compiled).stream()
                 .filter(type -> !messages.contains(type.toString()))
-                .map(type -> ListedMessage.read(processingEnv, compiled, type))
+                .map(type -> MessagePipeline.list(processingEnv, compiled, type))
                 .filter(other -> other.isComplete() && !DistinctKeys.isTaken(other, current))
                 .toList();
     }

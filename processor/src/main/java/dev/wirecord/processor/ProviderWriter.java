@@ -42,13 +42,18 @@ final class ProviderWriter {
     private final boolean isWorkspace;
     private final List<ClassName> written = new ArrayList<>();
 
-    ProviderWriter(ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output, Reporter reporter) {
+    ProviderWriter(
+            ProcessingEnvironment environment,
+            CompiledTypes compiled,
+            ClassOutput output,
+            Reporter reporter,
+            String generator) {
         this.environment = environment;
         this.elements = environment.getElementUtils();
         this.compiled = compiled;
         this.output = output;
         this.reporter = reporter;
-        this.writer = new SourceWriter(environment, ProviderProcessor.class, reporter);
+        this.writer = new SourceWriter(environment, generator, reporter);
         this.isWorkspace = EclipseWorkspace.builds(environment);
     }
 
@@ -151,7 +156,7 @@ final class ProviderWriter {
     }
 
     private Optional<ClassName> name(TypeElement first, TypeElement compiledHere) {
-        String named = environment.getOptions().get(ProviderProcessor.PROVIDER_OPTION);
+        String named = environment.getOptions().get(Options.PROVIDER);
         ClassName standard = standardName(StructModel.generatedName(ClassName.get(first), SUFFIX));
         if (named == null || !written.isEmpty() || isElsewhere(named)) {
             return Optional.of(standard);

@@ -34,7 +34,7 @@ final class SchemaSources {
         resources = annotation.texts("resources", List.of());
         folders = annotation.texts("folders", resources.written() ? List.of() : List.of("."));
         usesFolders = folders.written() || !resources.written();
-        root = usesFolders ? environment.getOptions().get(SchemasProcessor.SCHEMAS_OPTION) : null;
+        root = usesFolders ? environment.getOptions().get(Options.SCHEMAS) : null;
     }
 
     SourceAnchor anchor() {
@@ -44,7 +44,7 @@ final class SchemaSources {
     /** Returns the directories of the earlier releases, oldest first. */
     List<Path> releases(Diagnostics diagnostics) {
         Map<String, String> options = environment.getOptions();
-        if (!options.containsKey(SchemasProcessor.RELEASED_OPTION)) {
+        if (!options.containsKey(Options.RELEASED_SCHEMAS)) {
             return List.of();
         }
         for (String folder : folders.value()) {
@@ -53,7 +53,7 @@ final class SchemaSources {
                 diagnostics.report(folders.anchor(), ReleaseProblem.RELEASE_OUTSIDE, folder);
             }
         }
-        String directory = Objects.toString(options.get(SchemasProcessor.RELEASED_OPTION), "");
+        String directory = Objects.toString(options.get(Options.RELEASED_SCHEMAS), "");
         return ReleaseDirectories.list(directory, root, anchor, diagnostics);
     }
 

@@ -31,9 +31,6 @@ import javax.lang.model.util.ElementFilter;
  */
 public final class SchemasProcessor extends AbstractProcessor {
 
-    static final String SCHEMAS_OPTION = "wirecord.schemas";
-    static final String RELEASED_OPTION = "wirecord.schemas.released";
-
     private final Reporter reporter = new Reporter();
     private final CompiledTypes compiled = new CompiledTypes();
     private ClassOutput output;
@@ -48,7 +45,7 @@ public final class SchemasProcessor extends AbstractProcessor {
 
     @Override
     public Set<String> getSupportedOptions() {
-        return Set.of(SCHEMAS_OPTION, RELEASED_OPTION);
+        return Set.of(Options.SCHEMAS, Options.RELEASED_SCHEMAS);
     }
 
     @Override
@@ -81,7 +78,7 @@ public final class SchemasProcessor extends AbstractProcessor {
     }
 
     private void write(SchemaPackage schemas) {
-        SourceWriter writer = new SourceWriter(processingEnv, SchemasProcessor.class, reporter);
+        SourceWriter writer = new SourceWriter(processingEnv, SchemasProcessor.class.getName(), reporter);
         List<MessageModel> messages = schemas.models();
         Map<ClassName, ReleasedMembers> members = schemas.members();
         for (MessageModel message : messages) {
@@ -123,7 +120,8 @@ public final class SchemasProcessor extends AbstractProcessor {
         if (output == null) {
             output = new ClassOutput(processingEnv, SchemasProcessor.class);
         }
-        return CompanionClasses.isReplaced(existing, struct.className().canonicalName(), compiled, output);
+        return CompanionClasses.isReplaced(
+                existing, struct.className().canonicalName(), compiled, output, CodecProcessor.class.getName());
     }
 
     /** The message that answers a request, or null where there is none. */

@@ -36,12 +36,12 @@ final class SourceWriter {
     private static final Pattern JAVA_LANG_IMPORT = Pattern.compile("(?m)^import java\\.lang\\.(\\w+);\n");
 
     private final ProcessingEnvironment environment;
-    private final Class<?> processor;
+    private final String generator;
     private final Reporter reporter;
 
-    SourceWriter(ProcessingEnvironment environment, Class<?> processor, Reporter reporter) {
+    SourceWriter(ProcessingEnvironment environment, String generator, Reporter reporter) {
         this.environment = environment;
-        this.processor = processor;
+        this.generator = generator;
         this.reporter = reporter;
     }
 
@@ -67,7 +67,7 @@ final class SourceWriter {
         // A module that does not read java.compiler does not see the annotation.
         if (elements.getTypeElement(elements.getModuleOf(context), GENERATED) != null) {
             type.addAnnotation(AnnotationSpec.builder(ClassName.bestGuess(GENERATED))
-                    .addMember("value", "$S", processor.getName())
+                    .addMember("value", "$S", generator)
                     .build());
         }
         TypeSpec built = type.addAnnotation(WirecordGenerated.class).build();

@@ -9,8 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
@@ -30,11 +32,16 @@ final class StaleCodecs {
     private final ProcessingEnvironment environment;
     private final Elements elements;
     private final CompiledTypes compiled;
+    private final Function<TypeElement, Optional<MessageModel>> models;
 
-    private StaleCodecs(ProcessingEnvironment environment, CompiledTypes compiled) {
+    private StaleCodecs(
+            ProcessingEnvironment environment,
+            CompiledTypes compiled,
+            Function<TypeElement, Optional<MessageModel>> models) {
         this.environment = environment;
         this.elements = environment.getElementUtils();
         this.compiled = compiled;
+        this.models = models;
     }
 
     /**
@@ -48,12 +55,16 @@ final class StaleCodecs {
     }
 
     /** Returns the names of the messages with a stale codec. The first call must be in the first round. */
-    static List<String> find(ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output) {
+    static List<String> find(
+            ProcessingEnvironment environment,
+            CompiledTypes compiled,
+            ClassOutput output,
+            Function<TypeElement, Optional<MessageModel>> models) {
         List<String> stale = FOUND.get(environment.getElementUtils());
         if (stale == null) {
             stale = new MessageIndex(environment, output)
                     .others(compiled).stream()
-                            .filter(new StaleCodecs(environment, compiled)::isStale)
+                            .filter(new StaleCodecs(environment, compiled, models)::isStale)
                             .map(TypeElement::toString)
                             .toList();
             FOUND.put(environment.getElementUtils(), stale);
@@ -72,10 +83,7 @@ final class StaleCodecs {
             return false;
         }
         // An error or a missing type must be reported, because the provider would lose the message.
-        return new MessagePipeline(environment, compiled)
-                .run(type)
-                .map(this::isStale)
-                .orElse(true);
+        return models.apply(type).map(this::isStale).orElse(true);
     }
 
     private boolean isStale(MessageModel message) {

@@ -50,7 +50,8 @@ final class WorkspaceSession {
     private void finish(Element root, EclipseErrors errors) {
         ClassOutput output = new ClassOutput(environment, WorkspaceSession.class);
         MessageIndex index = new MessageIndex(environment, output);
-        ProviderWriter providers = new ProviderWriter(environment, compiled, output, reporter);
+        ProviderWriter providers =
+                new ProviderWriter(environment, compiled, output, reporter, ProviderProcessor.class.getName());
         index.others(compiled).forEach(type -> messages.add(type.toString()));
         if (messages.isEmpty() && errors.all().isEmpty() && providers.previous().isEmpty()) {
             return;
@@ -75,7 +76,7 @@ final class WorkspaceSession {
     /** Reports the errors of all messages, and returns those that have a codec or need none. */
     private List<ListedMessage> check(List<TypeElement> types, ClassOutput output, EclipseErrors errors) {
         List<ListedMessage> found = types.stream()
-                .map(type -> ListedMessage.read(environment, compiled, type))
+                .map(type -> MessagePipeline.list(environment, compiled, type))
                 .toList();
         Diagnostics diagnostics = new Diagnostics();
         for (ListedMessage message : found) {
@@ -91,7 +92,7 @@ final class WorkspaceSession {
                 found.stream().filter(ListedMessage::isComplete).toList();
         LockSession lock = new LockSession(environment, compiled, reporter);
         ExportSession export = new ExportSession(environment, compiled, reporter);
-        ProviderProcessor.checkTogether(complete, diagnostics);
+        MessagePipeline.checkTogether(complete, diagnostics);
         lock.check(complete, List.of(), output, diagnostics);
         export.check(complete, List.of(), output, diagnostics);
         reporter.print(diagnostics, environment.getMessager());
