@@ -21,7 +21,6 @@ final class Lz4Frame {
     // The second: the largest block in bits 4 to 6.
     static final int RESERVED_DESCRIPTOR = 0x8f;
     static final int BLOCK_64_KIB = 4;
-    static final int BLOCK_4_MIB = 7;
 
     private Lz4Frame() {}
 

@@ -8,8 +8,6 @@ import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.json.AsJson;
-import dev.wirecord.processor.CodecProcessor;
-import dev.wirecord.processor.ProviderProcessor;
 import dev.wirecord.processor.SchemasProcessor;
 import java.io.File;
 import java.net.URISyntaxException;
@@ -44,17 +42,8 @@ final class Compilations {
                 Stream.concat(CLASS_PATH.stream(), Stream.of(jar.toFile())).toList(), sources, options);
     }
 
-    /** Runs only the processor that checks the wire lock, which is much faster than generating and compiling codecs. */
-    static Compilation checkLock(List<JavaFileObject> sources, String... options) {
-        return processOnly(new ProviderProcessor(), sources, options);
-    }
-
-    /** Runs only the processor that checks the declarations and generates their codecs, which are not compiled. */
-    static Compilation checkCodecs(List<JavaFileObject> sources, String... options) {
-        return processOnly(new CodecProcessor(), sources, options);
-    }
-
-    private static Compilation processOnly(Processor processor, List<JavaFileObject> sources, String... options) {
+    /** Runs one processor without compiling, which is much faster than a build. */
+    static Compilation processOnly(Processor processor, List<JavaFileObject> sources, String... options) {
         return Compiler.javac()
                 .withProcessors(processor)
                 .withClasspath(CLASS_PATH)
