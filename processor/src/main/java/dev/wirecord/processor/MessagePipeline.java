@@ -8,6 +8,9 @@ import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.processor.check.MessageChecks;
 import dev.wirecord.processor.check.ModelFactory;
 import dev.wirecord.processor.check.ResponseVersionsCheck;
+import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compilation.InternalErrors;
+import dev.wirecord.processor.compilation.ListedMessage;
 import dev.wirecord.processor.copy.CopyCheck;
 import dev.wirecord.processor.copy.Original;
 import dev.wirecord.processor.declaration.DeclarationReader;
@@ -21,8 +24,14 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.importing.OriginalFiles;
+import dev.wirecord.processor.incremental.ClassOutput;
+import dev.wirecord.processor.incremental.ImportedRecords;
+import dev.wirecord.processor.incremental.StaleCodecs;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
+import dev.wirecord.processor.provider.DistinctKeys;
+import dev.wirecord.processor.session.LockSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -135,7 +144,7 @@ final class MessagePipeline {
         }
         original = new OriginalFiles(environment).read(file, diagnostics).orElse(null);
         if (original != null) {
-            new CopyCheck(original, compiled::has, JavacEnvironment.initializers(environment), diagnostics)
+            new CopyCheck(original, compiled::has, field -> field.initializer(environment), diagnostics)
                     .check(declaration, model.schema());
         }
     }

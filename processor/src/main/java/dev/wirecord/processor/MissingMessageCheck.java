@@ -1,10 +1,13 @@
 package dev.wirecord.processor;
 
 import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.incremental.ClassOutput;
+import dev.wirecord.processor.incremental.MessageIndex;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;

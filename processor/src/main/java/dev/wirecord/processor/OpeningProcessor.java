@@ -1,5 +1,7 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.processor.compilation.Options;
+import dev.wirecord.processor.session.OrphanedLockCheck;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

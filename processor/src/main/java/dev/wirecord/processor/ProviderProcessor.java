@@ -1,8 +1,20 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compilation.InternalErrors;
+import dev.wirecord.processor.compilation.ListedMessage;
+import dev.wirecord.processor.compilation.Options;
+import dev.wirecord.processor.compiler.EclipseWorkspace;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
+import dev.wirecord.processor.incremental.ClassOutput;
+import dev.wirecord.processor.incremental.MessageIndex;
+import dev.wirecord.processor.incremental.StaleCodecs;
+import dev.wirecord.processor.provider.DistinctKeys;
+import dev.wirecord.processor.provider.ProviderWriter;
+import dev.wirecord.processor.session.ExportSession;
+import dev.wirecord.processor.session.LockSession;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

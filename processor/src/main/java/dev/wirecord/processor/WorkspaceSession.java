@@ -1,9 +1,18 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compilation.InternalErrors;
+import dev.wirecord.processor.compilation.ListedMessage;
+import dev.wirecord.processor.compiler.EclipseWorkspace;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.EclipseErrors;
 import dev.wirecord.processor.diagnostic.Reporter;
+import dev.wirecord.processor.incremental.ClassOutput;
+import dev.wirecord.processor.incremental.MessageIndex;
+import dev.wirecord.processor.provider.ProviderWriter;
+import dev.wirecord.processor.session.ExportSession;
+import dev.wirecord.processor.session.LockSession;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

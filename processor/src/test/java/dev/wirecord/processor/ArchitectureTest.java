@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,22 +20,78 @@ class ArchitectureTest {
     private static final Path ROOT = Path.of("src/main/java/dev/wirecord/processor");
     private static final String OURS = "dev.wirecord.";
 
+    /** The packages from the bottom up; the last is the root. */
+    private static final List<String> ORDER = Stream.of(
+                    ".compiler",
+                    ".diagnostic",
+                    ".conversion",
+                    ".model",
+                    ".declaration",
+                    ".check",
+                    ".schemas",
+                    ".copy",
+                    ".lock",
+                    ".emit",
+                    ".compilation",
+                    ".incremental",
+                    ".source",
+                    ".companion",
+                    ".provider",
+                    ".session",
+                    ".importing",
+                    "")
+            .map((OURS + "processor")::concat)
+            .toList();
+
+    @Test
+    void dependenciesPointDown() {
+        // Not only imports, so that a qualified name or a string is found too.
+        Pattern reference = Pattern.compile("dev\\.wirecord\\.processor(\\.[a-z]+)*(?=\\.[A-Z*])");
+        for (JavaSource source : sources("")) {
+            int level = ORDER.indexOf(source.packageName());
+            assertTrue(level >= 0, source.packageName() + " must be added to ORDER");
+            reference
+                    .matcher(source.text())
+                    .results()
+                    .forEach(used -> assertTrue(
+                            ORDER.indexOf(used.group()) <= level, source.file() + " must not use " + used.group()));
+        }
+    }
+
+    @Test
+    void onlyOneClassNamesTheOptions() {
+        assertEquals(
+                List.of(ROOT.resolve("compilation/Options.java")),
+                filesWith("\"wirecord\\.[a-z.]+\"").toList());
+    }
+
+    @Test
+    void onlyOnePackageNamesTheTypesOfCompilers() {
+        assertEquals(
+                List.of(ROOT.resolve("compiler")),
+                filesWith("com[./]sun\\b|org[./]eclipse\\b")
+                        .map(Path::getParent)
+                        .distinct()
+                        .toList());
+    }
+
     /**
      * What a stage may import of ours, as words between spaces; {@code schema} stands for the runtime's schema model,
      * {@code codec} for the line that a provider has for a codec. Of javac's API and of JavaPoet, see below.
      */
     @ParameterizedTest
     @CsvSource({
-        "declaration, annotation logical schema processor.conversion processor.model processor.diagnostic",
+        "declaration, annotation logical schema processor.compiler processor.conversion processor.model processor.diagnostic",
         "check,       annotation logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
         "schemas,     annotation schema schemafile processor.declaration processor.model processor.diagnostic",
         "conversion,  conversation logical schema type",
         "model,       schema processor.conversion",
         "emit,        annotation logical schema codec conversation processor.conversion processor.model",
         "copy,        annotation logical schema schemafile processor.model processor.declaration processor.check processor.schemas"
-                + " processor.diagnostic",
-        "lock,        logical schema processor.declaration processor.conversion processor.model processor.diagnostic",
-        "diagnostic,  ''",
+                + " processor.diagnostic processor.compiler",
+        "lock,        logical schema processor.compiler processor.declaration processor.conversion processor.model processor.diagnostic",
+        "diagnostic,  processor.compiler",
+        "compiler,    ''",
     })
     void aStageKnowsThoseBeforeIt(String stage, String allowed) {
         for (JavaSource source : sources(stage)) {
@@ -101,11 +158,8 @@ class ArchitectureTest {
                 "getElementValues; AnnotationReader.java",
             })
     void onlyOneClassMakesACallThatUnfinishedCodeBreaks(String call, String file) {
-        Pattern pattern = Pattern.compile(call);
-        List<String> callers = sources("").stream()
-                .filter(source -> pattern.matcher(source.text()).find())
-                .map(source -> source.file().getFileName().toString())
-                .toList();
+        List<String> callers =
+                filesWith(call).map(path -> path.getFileName().toString()).toList();
         assertEquals(List.of(file), callers);
     }
 
@@ -133,5 +187,12 @@ class ArchitectureTest {
 
     private static List<JavaSource> sources(String stage) {
         return JavaSource.under(ROOT.resolve(stage));
+    }
+
+    private static Stream<Path> filesWith(String regex) {
+        Pattern pattern = Pattern.compile(regex);
+        return sources("").stream()
+                .filter(source -> pattern.matcher(source.text()).find())
+                .map(JavaSource::file);
     }
 }

@@ -2,11 +2,14 @@ package dev.wirecord.processor.declaration;
 
 import dev.wirecord.annotation.WireType;
 import dev.wirecord.logical.LogicalType;
+import dev.wirecord.processor.compiler.Initializer;
+import dev.wirecord.processor.compiler.JavacEnvironment;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.Versions;
+import javax.annotation.processing.ProcessingEnvironment;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,5 +97,10 @@ public record FieldDeclaration(
                 documentation,
                 logicalType,
                 required);
+    }
+
+    /** Reads what the source assigns to the field of a class. */
+    public Initializer initializer(ProcessingEnvironment environment) {
+        return JavacEnvironment.initializer(anchor.element(), environment);
     }
 }

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.compiler.EclipseInternals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +46,7 @@ final class RecordElements {
     static List<AnnotationMirror> annotations(Element element) {
         List<AnnotationMirror> annotations = new ArrayList<>(element.getAnnotationMirrors());
         if (element.getKind() == ElementKind.FIELD
-                && element.getClass().getName().startsWith("org.eclipse.")
+                && EclipseInternals.owns(element)
                 && element.getEnclosingElement() instanceof TypeElement owner) {
             components(owner).stream()
                     .filter(component -> component.getSimpleName().contentEquals(element.getSimpleName()))
@@ -63,26 +64,7 @@ final class RecordElements {
                         .map(ClassHierarchy::typeOf)
                         .toList()
                         .equals(components))
-                .anyMatch(canonical -> isExplicit(elements, canonical));
-    }
-
-    private static boolean isExplicit(Elements elements, ExecutableElement constructor) {
-        try {
-            // The Eclipse compiler reports every origin as explicit, so only its own model can tell.
-            Object binding = constructor.getClass().getField("_binding").get(constructor);
-            return !isImplicit(binding);
-        } catch (ReflectiveOperationException notEclipse) {
-            return elements.getOrigin(constructor) == Elements.Origin.EXPLICIT;
-        }
-    }
-
-    private static boolean isImplicit(Object eclipseBinding) throws ReflectiveOperationException {
-        try {
-            return Boolean.TRUE.equals(
-                    eclipseBinding.getClass().getMethod("isImplicit").invoke(eclipseBinding));
-        } catch (NoSuchMethodException recentVersion) {
-            return eclipseBinding.getClass().getSimpleName().equals("SyntheticMethodBinding");
-        }
+                .anyMatch(canonical -> EclipseInternals.isExplicit(elements, canonical));
     }
 
     /** Returns whether arguments need exactly the components' types to select the canonical constructor. */

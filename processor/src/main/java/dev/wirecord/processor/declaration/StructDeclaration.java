@@ -1,6 +1,7 @@
 package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.ClassName;
+import dev.wirecord.processor.compiler.Initializer;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;

@@ -1,15 +1,12 @@
 package dev.wirecord.processor.diagnostic;
 
-import java.lang.reflect.Method;
+import dev.wirecord.processor.compiler.EclipseInternals;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.lang.model.element.AnnotationMirror;
-import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
-import javax.tools.Diagnostic.Kind;
 
 /**
  * Finds source positions that Eclipse's compiler can report. It has none for a package, a record, an enum constant or an element
@@ -17,18 +14,16 @@ import javax.tools.Diagnostic.Kind;
  */
 final class EclipsePlaces {
 
-    private static final String MESSAGER = "org.eclipse.jdt.internal.compiler.apt.dispatch.BaseMessagerImpl";
-
     private EclipsePlaces() {}
 
     /** Returns the anchor if it has a position, or else the nearest element of its source file that has one. */
     static Optional<SourceAnchor> nearest(SourceAnchor anchor) {
-        if (hasPosition(anchor.element())) {
+        if (EclipseInternals.hasPosition(anchor.element())) {
             return Optional.of(anchor);
         }
         return Stream.iterate(anchor.element(), EclipsePlaces::isInType, Element::getEnclosingElement)
                 .flatMap(EclipsePlaces::withMembers)
-                .filter(EclipsePlaces::hasPosition)
+                .filter(EclipseInternals::hasPosition)
                 .findFirst()
                 .map(SourceAnchor::at);
     }
@@ -44,24 +39,5 @@ final class EclipsePlaces {
         return Stream.concat(
                 Stream.of(element),
                 members.sorted(Comparator.comparing(member -> member.getKind() != ElementKind.CONSTRUCTOR)));
-    }
-
-    /** Lets the compiler create a problem without reporting it, because no public API tells whether it would have a file. */
-    private static boolean hasPosition(Element element) {
-        try {
-            Method create = Class.forName(MESSAGER, false, element.getClass().getClassLoader())
-                    .getMethod(
-                            "createProblem",
-                            Kind.class,
-                            CharSequence.class,
-                            Element.class,
-                            AnnotationMirror.class,
-                            AnnotationValue.class);
-            Object problem = create.invoke(null, Kind.ERROR, "", element, null, null);
-            return problem.getClass().getMethod("getOriginatingFileName").invoke(problem) != null;
-        } catch (ReflectiveOperationException e) {
-            // The error then appears in the provider, and at worst twice.
-            return false;
-        }
     }
 }

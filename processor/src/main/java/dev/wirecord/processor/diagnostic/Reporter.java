@@ -1,5 +1,6 @@
 package dev.wirecord.processor.diagnostic;
 
+import dev.wirecord.processor.compiler.EclipseInternals;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
@@ -38,7 +39,7 @@ public final class Reporter {
 
     /** Prints what was found, in the order of finding, but nothing that has been printed before. */
     public void print(Diagnostics diagnostics, Messager messager) {
-        boolean isEclipse = messager.getClass().getName().startsWith("org.eclipse.");
+        boolean isEclipse = EclipseInternals.owns(messager);
         for (Diagnostics.Found one : diagnostics.found()) {
             boolean isForeign = !isOurs.test(one.anchor().element());
             if ((one.isEssential() || !isForeign) && printed.add(one)) {

@@ -1,7 +1,7 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.compiler.Initializer;
 import dev.wirecord.processor.declaration.FieldDeclaration;
-import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;

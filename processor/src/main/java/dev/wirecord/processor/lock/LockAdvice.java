@@ -1,9 +1,9 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.compiler.Initializer;
 import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.declaration.FieldDeclaration;
-import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.compiler.Initializer;
 import dev.wirecord.processor.declaration.FieldDeclaration;
-import dev.wirecord.processor.declaration.Initializer;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;

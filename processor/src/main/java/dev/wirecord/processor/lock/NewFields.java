@@ -1,12 +1,12 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.compiler.Initializer;
 import dev.wirecord.processor.conversion.AdapterNames;
 import dev.wirecord.processor.conversion.JdkConversion;
 import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.processor.declaration.FieldDeclaration;
-import dev.wirecord.processor.declaration.Initializer;
 import java.util.Optional;
 import java.util.Set;
 

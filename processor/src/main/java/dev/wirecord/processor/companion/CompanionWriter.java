@@ -1,0 +1,183 @@
+package dev.wirecord.processor.companion;
+
+import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compilation.InternalErrors;
+import dev.wirecord.processor.declaration.MessageAnnotations;
+import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.diagnostic.Reporter;
+import dev.wirecord.processor.emit.BuilderEmitter;
+import dev.wirecord.processor.emit.IndexEmitter;
+import dev.wirecord.processor.emit.ReleasedMembersEmitter;
+import dev.wirecord.processor.incremental.ClassOutput;
+import dev.wirecord.processor.model.FieldModel;
+import dev.wirecord.processor.model.StructModel;
+import dev.wirecord.processor.source.SourceWriter;
+import dev.wirecord.processor.source.Suppressions;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
+
+/** Writes the companions of a record, its builder and its index, unless it already has classes with those names. */
+public final class CompanionWriter {
+
+    private final ProcessingEnvironment environment;
+    private final Elements elements;
+    private final CompiledTypes compiled;
+    private final ClassOutput output;
+    private final Reporter reporter;
+    private final String generator;
+    private final Supplier<List<String>> staleMessages;
+    private final SourceWriter writer;
+    private final Set<ClassName> seen = new HashSet<>();
+    private final Set<String> withBuilder = new HashSet<>();
+    private final List<StructModel> added = new ArrayList<>();
+    private final List<StructModel> deferred = new ArrayList<>();
+
+    public CompanionWriter(
+            ProcessingEnvironment environment,
+            CompiledTypes compiled,
+            ClassOutput output,
+            Reporter reporter,
+            String generator,
+            Supplier<List<String>> staleMessages) {
+        this.environment = environment;
+        this.elements = environment.getElementUtils();
+        this.compiled = compiled;
+        this.output = output;
+        this.reporter = reporter;
+        this.generator = generator;
+        this.staleMessages = staleMessages;
+        this.writer = new SourceWriter(environment, generator, reporter);
+    }
+
+    /** Adds a record, after the records inside it. Records of other modules get their companions there. */
+    public void add(StructModel struct) {
+        TypeElement record = record(struct);
+        if (seen.add(struct.className()) && (compiled.has(record) || output.has(record))) {
+            added.add(struct);
+        }
+    }
+
+    /**
+     * Writes the companions, or defers them by one round if another processor may generate builders. Its classes are
+     * visible only in the next round, and it fails if their names are taken.
+     */
+    public void finishRound(RoundEnvironment round, boolean wroteCodec) {
+        deferred.forEach(this::writeCompanions);
+        deferred.clear();
+        if (added.isEmpty() || round.processingOver() || !BuilderAnnotations.occurIn(round)) {
+            added.forEach(this::writeCompanions);
+        } else {
+            deferred.addAll(added);
+            if (!wroteCodec) {
+                requestRound(record(added.get(0)), "_WirecordRound");
+            }
+        }
+        added.clear();
+    }
+
+    /** Writes an empty class. Without a new file the next round is the last, in which javac warns about new sources. */
+    public void requestRound(TypeElement origin, String suffix) {
+        ClassName name = StructModel.generatedName(ClassName.get(origin), suffix);
+        writer.write(
+                name,
+                TypeSpec.classBuilder(name)
+                        .addModifiers(Modifier.FINAL)
+                        .addJavadoc("Triggers the annotation processing round that generates the remaining classes.\n"),
+                origin);
+    }
+
+    private void writeCompanions(StructModel struct) {
+        TypeElement record = record(struct);
+        InternalErrors.guard(environment, reporter, record, () -> writeCompanions(struct, record));
+    }
+
+    private void writeCompanions(StructModel struct, TypeElement record) {
+        Suppressions suppressions = new Suppressions(elements);
+        ClassName builder = struct.generatedName("Builder");
+        if (shouldWrite(builder, record) && canCallAdapters(struct, record)) {
+            withBuilder.add(struct.className().canonicalName());
+            writer.write(
+                    builder,
+                    suppressions.add(
+                            BuilderEmitter.emit(struct, parts(struct), FieldModel::javaType),
+                            BuilderEmitter.named(struct)),
+                    record);
+        }
+        ClassName index = struct.generatedName("Index");
+        List<List<String>> keys = keys(struct, record);
+        if (!keys.isEmpty() && shouldWrite(index, record)) {
+            writer.write(index, suppressions.add(IndexEmitter.emit(struct, keys), List.of(struct)), record);
+        }
+    }
+
+    /** Reports an adapter of a message that the builder of a record in another package needs, but cannot access. */
+    private boolean canCallAdapters(StructModel struct, TypeElement record) {
+        Optional<TypeElement> hidden = BuilderEmitter.converters(struct)
+                .filter(name -> !name.packageName().equals(struct.className().packageName()))
+                .map(name -> elements.getTypeElement(name.canonicalName()))
+                .filter(type -> !type.getModifiers().contains(Modifier.PUBLIC))
+                .findFirst();
+        hidden.map(TypeElement::getSimpleName)
+                .ifPresent(name -> writer.report(
+                        record,
+                        Problem.RECORD_OUT_OF_REACH,
+                        name,
+                        "not public in another package",
+                        "Make " + name + " and its methods public"));
+        return hidden.isEmpty();
+    }
+
+    /** Returns the map key of a record, or those of all releases if it was imported and its key has changed. */
+    private static List<List<String>> keys(StructModel struct, TypeElement record) {
+        for (VariableElement field : ElementFilter.fieldsIn(record.getEnclosedElements())) {
+            if (field.getSimpleName().contentEquals(ReleasedMembersEmitter.KEYS_CONSTANT)
+                    && field.getConstantValue() instanceof String keys) {
+                return ReleasedMembersEmitter.parseKeys(keys);
+            }
+        }
+        List<String> key = IndexEmitter.keyOf(struct);
+        return key.isEmpty() ? List.of() : List.of(key);
+    }
+
+    private boolean shouldWrite(ClassName name, TypeElement record) {
+        TypeElement existing = elements.getTypeElement(name.canonicalName());
+        if (existing == null) {
+            return true;
+        }
+        // The builder of a message with a stale codec constructs the defaults of its structs, so it is stale too.
+        if (!compiled.has(record) && !staleMessages.get().contains(record.toString())) {
+            return false;
+        }
+        return CompanionClasses.isReplaced(existing, record.toString(), compiled, output, generator);
+    }
+
+    /** Returns the records inside a message whose builders the message's builder can return. */
+    private List<StructModel> parts(StructModel struct) {
+        if (!MessageAnnotations.isMessage(record(struct))) {
+            return List.of();
+        }
+        RecordBuilders builders = new RecordBuilders(environment, withBuilder);
+        Set<ClassName> distinct = new HashSet<>(Set.of(struct.className()));
+        return BuilderEmitter.named(struct).stream()
+                .filter(part -> distinct.add(part.className()))
+                .filter(part -> builders.has(part, struct.className().packageName()))
+                .toList();
+    }
+
+    private TypeElement record(StructModel struct) {
+        return elements.getTypeElement(struct.className().canonicalName());
+    }
+}

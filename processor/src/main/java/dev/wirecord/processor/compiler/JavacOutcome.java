@@ -1,0 +1,97 @@
+package dev.wirecord.processor.compiler;
+
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TaskEvent;
+import com.sun.source.util.TaskListener;
+import com.sun.source.util.Trees;
+import java.util.HashSet;
+import java.util.Set;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.util.ElementFilter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs an action once javac has succeeded. The public API has no error count, but javac generates no more classes after an
+ * error, or after a warning with {@code -Werror}. A compilation has therefore succeeded if every class was generated.
+ */
+public final class JavacOutcome implements TaskListener {
+
+    private final JavacTask task;
+    private final Set<CompilationUnitTree> units = new HashSet<>();
+    private final Set<String> pendingClasses = new HashSet<>();
+    private boolean analyzed;
+    private @Nullable Runnable action;
+    private @Nullable Runnable failure;
+
+    private JavacOutcome(JavacTask task) {
+        this.task = task;
+    }
+
+    /** Starts listening to the compilation of javac's unwrapped environment. */
+    public static JavacOutcome listen(ProcessingEnvironment javac) {
+        JavacOutcome outcome = new JavacOutcome(JavacTask.instance(javac));
+        outcome.task.addTaskListener(outcome);
+        return outcome;
+    }
+
+    /** Adds the source classes of a round to those that javac must generate. */
+    public void expect(RoundEnvironment round) {
+        Trees trees = Trees.instance(task);
+        ElementFilter.typesIn(round.getRootElements()).stream()
+                .filter(type -> trees.getTree(type) != null)
+                .forEach(type -> pendingClasses.add(type.toString()));
+    }
+
+    /** Sets the action to run at the end of a successful compilation. */
+    public void onSuccess(Runnable action) {
+        this.action = action;
+    }
+
+    /** Sets an action that reports an error. It runs unless the compilation succeeds with {@code -proc:only}. */
+    public void failUnlessProcessingOnly(Runnable failure) {
+        this.failure = failure;
+    }
+
+    @Override
+    public void started(TaskEvent event) {
+        if (event.getKind() == TaskEvent.Kind.ANALYZE) {
+            fail();
+        }
+    }
+
+    private void fail() {
+        if (failure != null) {
+            failure.run();
+            failure = null;
+        }
+    }
+
+    @Override
+    public void finished(TaskEvent event) {
+        switch (event.getKind()) {
+            case ENTER -> units.add(event.getCompilationUnit());
+            case ANALYZE -> {
+                analyzed = true;
+                // Lets javac free each syntax tree after generating its classes.
+                units.clear();
+            }
+            case GENERATE -> pendingClasses.remove(String.valueOf(event.getTypeElement()));
+            case COMPILATION -> {
+                if (failure != null && !hasSucceeded()) {
+                    fail();
+                }
+                if (action != null && hasSucceeded()) {
+                    action.run();
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private boolean hasSucceeded() {
+        // javac skips analysis with -proc:only, but also after unresolved symbols, which errorRaised() does not report.
+        return analyzed ? pendingClasses.isEmpty() : !UnresolvedSymbols.existIn(units, task);
+    }
+}

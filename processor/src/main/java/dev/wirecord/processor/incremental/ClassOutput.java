@@ -1,0 +1,130 @@
+package dev.wirecord.processor.incremental;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.wirecord.processor.compilation.CompiledTypes;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javax.annotation.processing.Filer;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.SourceVersion;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
+import javax.tools.StandardLocation;
+
+/**
+ * The folder into which a compilation writes its classes, with those that earlier ones have left there: IDEs compile only
+ * what was edited, and so does Maven with {@code useIncrementalCompilation=false}.
+ */
+public final class ClassOutput {
+
+    /** By which {@code CodecRegistry.load()} finds the provider of the classes. */
+    public static final String SERVICE = "META-INF/services/dev.wirecord.codec.CodecProvider";
+
+    private final ProcessingEnvironment environment;
+    private final Optional<Path> folder;
+
+    /**
+     * Finds the folder.
+     *
+     * @param processor who asks: a compiler creates no file twice, not even one that is never written
+     */
+    public ClassOutput(ProcessingEnvironment environment, Class<?> processor) {
+        this.environment = environment;
+        this.folder = uri(processor)
+                .filter(uri -> "file".equals(uri.getScheme()))
+                .map(uri -> Path.of(uri).getParent())
+                .map(Path::getParent)
+                .map(Path::getParent);
+    }
+
+    private Optional<URI> uri(Class<?> processor) {
+        Filer filer = environment.getFiler();
+        try {
+            return Optional.of(filer.getResource(StandardLocation.CLASS_OUTPUT, "", SERVICE)
+                    .toUri());
+        } catch (IOException e) {
+            // Eclipse's compiler finds only what exists, but says where it would create a file.
+        }
+        try {
+            String unwritten = "META-INF/services/" + processor.getSimpleName();
+            return Optional.of(filer.createResource(StandardLocation.CLASS_OUTPUT, "", unwritten)
+                    .toUri());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns when a file in an output location was last modified, or 0 if it does not exist. */
+    public static long lastModified(ProcessingEnvironment environment, StandardLocation location, String path) {
+        try {
+            return environment.getFiler().getResource(location, "", path).getLastModified();
+        } catch (IOException | IllegalArgumentException e) {
+            // Eclipse's compiler finds only what exists, and javac rejects some characters of class names in a path.
+            return 0;
+        }
+    }
+
+    /** Where the classes are; empty when they are not written to files. */
+    Optional<Path> folder() {
+        return folder;
+    }
+
+    /** Whether an earlier compilation has left the type here. */
+    public boolean has(TypeElement type) {
+        String name = environment.getElementUtils().getBinaryName(type).toString();
+        return folder.map(path -> path.resolve(name.replace('.', '/') + ".class"))
+                .filter(Files::exists)
+                .isPresent();
+    }
+
+    /** Returns the providers that the last compilation has listed in the service file. */
+    public List<String> providers() {
+        Optional<Path> file = folder.map(path -> path.resolve(SERVICE)).filter(Files::exists);
+        try {
+            return file.isEmpty()
+                    ? List.of()
+                    : Files.readAllLines(file.get()).stream()
+                            .filter(SourceVersion::isName)
+                            .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns whether the type is on the class path, and neither compiled now nor left here by an earlier compilation. */
+    public boolean isElsewhere(String name, CompiledTypes compiled) {
+        TypeElement type = environment.getElementUtils().getTypeElement(name);
+        return type != null && !compiled.has(type) && !has(type);
+    }
+
+    /**
+     * Whether the classes are tests. Nothing but the folder's name says so: {@code target/test-classes}, {@code
+     * build/classes/java/integrationTest}, {@code bin/test}, {@code out/test/<module>}.
+     */
+    public boolean isOfTests() {
+        return folder.filter(path -> path.getParent() != null)
+                .filter(path -> path.getFileName().toString().matches("tests?([^a-z].*)?|testFixtures|.*Tests?")
+                        || requireNonNull(path.getParent()).endsWith("out/test"))
+                .isPresent();
+    }
+
+    /** Writes a resource in UTF-8, whatever the encoding of the sources is. */
+    public void write(String name, String text, Element... origins) {
+        try (OutputStream file = environment
+                .getFiler()
+                .createResource(StandardLocation.CLASS_OUTPUT, "", name, origins)
+                .openOutputStream()) {
+            file.write(text.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package dev.wirecord.processor.incremental;
+
+import dev.wirecord.processor.compiler.JavacEnvironment;
+import dev.wirecord.processor.model.FieldModel;
+import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.processor.model.StructModel;
+import dev.wirecord.schema.FieldSchema;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.Elements;
+
+/**
+ * Detects imported records that are corrupted by the class files of an earlier build. If javac has loaded a record's class
+ * file before a processor generates that record again, it keeps the old components: javac 17 then has each component twice,
+ * and javac 25 drops the annotations of the new ones.
+ *
+ * <p>A processor cannot prevent that. The {@code Filer} loads the class when it creates the source file, and if the class
+ * file is deleted first, javac hides the new record from processors.
+ */
+public final class ImportedRecords {
+
+    /** For each compilation, the imported components of the records whose old classes the compiler has loaded. */
+    private static final Map<Elements, Map<String, String>> AT_RISK = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private ImportedRecords() {}
+
+    /** Remembers a message whose record is about to be generated, if javac finds an old class of that name. */
+    public static void add(ProcessingEnvironment environment, MessageModel message) {
+        Elements elements = environment.getElementUtils();
+        String name = message.body().className().canonicalName();
+        if (elements.getTypeElement(name) != null
+                && JavacEnvironment.unwrap(environment).isPresent()) {
+            AT_RISK.computeIfAbsent(elements, key -> new HashMap<>()).put(name, components(message));
+        }
+    }
+
+    /** Returns whether this compilation imports a record again that the compiler has found as a class file. */
+    public static boolean isReplaced(Elements elements, TypeElement record) {
+        return AT_RISK.getOrDefault(elements, Map.of()).containsKey(record.toString());
+    }
+
+    /** Returns whether the compiler has mixed an old class into an imported record, given what was read back from it. */
+    public static boolean isCorrupt(Elements elements, TypeElement record, Optional<MessageModel> readBack) {
+        String imported = AT_RISK.getOrDefault(elements, Map.of()).get(record.toString());
+        return imported != null && !readBack.map(ImportedRecords::components).equals(Optional.of(imported));
+    }
+
+    /** Describes the components and the values of their annotations. Javadoc is left out, because it is not read back exactly. */
+    private static String components(MessageModel message) {
+        List<Object> facts = new ArrayList<>();
+        for (StructModel struct : message.structs()) {
+            facts.add(struct.components());
+            for (FieldModel field : struct.schemaFields()) {
+                FieldSchema schema = field.schema();
+                facts.add(Arrays.asList(
+                        schema.name(),
+                        field.scalar(),
+                        schema.versions(),
+                        schema.tag(),
+                        schema.tagged(),
+                        schema.nullable(),
+                        schema.flexible(),
+                        schema.defaultText(),
+                        schema.ignorable(),
+                        schema.mapKey(),
+                        schema.entityType()));
+            }
+        }
+        return facts.toString();
+    }
+}

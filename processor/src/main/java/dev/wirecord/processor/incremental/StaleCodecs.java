@@ -1,0 +1,136 @@
+package dev.wirecord.processor.incremental;
+
+import com.palantir.javapoet.ClassName;
+import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.model.CodecFingerprint;
+import dev.wirecord.processor.model.MessageModel;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
+import javax.tools.StandardLocation;
+
+/**
+ * Finds the messages of earlier compilations whose codecs must be generated again. Build tools do not know that a codec
+ * depends on the records and enums in its message, and a stale one can swap two components without any error.
+ */
+public final class StaleCodecs {
+
+    /** The result for each compilation. Its processors must agree, although the first one changes the files. */
+    private static final Map<Elements, List<String>> FOUND = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private final ProcessingEnvironment environment;
+    private final Elements elements;
+    private final CompiledTypes compiled;
+    private final Function<TypeElement, Optional<MessageModel>> models;
+
+    private StaleCodecs(
+            ProcessingEnvironment environment,
+            CompiledTypes compiled,
+            Function<TypeElement, Optional<MessageModel>> models) {
+        this.environment = environment;
+        this.elements = environment.getElementUtils();
+        this.compiled = compiled;
+        this.models = models;
+    }
+
+    /**
+     * Returns the annotations for which a processor must run: all, if there are messages that can be stale. Otherwise
+     * only its own, because Gradle stops compiling a module incrementally once the processor has run in it.
+     */
+    public static Set<String> supportedAnnotations(ProcessingEnvironment environment, Set<String> own) {
+        boolean hasMessages =
+                ClassOutput.lastModified(environment, StandardLocation.CLASS_OUTPUT, ClassOutput.SERVICE) > 0;
+        return hasMessages ? Set.of("*") : own;
+    }
+
+    /** Returns the names of the messages with a stale codec. The first call must be in the first round. */
+    public static List<String> find(
+            ProcessingEnvironment environment,
+            CompiledTypes compiled,
+            ClassOutput output,
+            Function<TypeElement, Optional<MessageModel>> models) {
+        List<String> stale = FOUND.get(environment.getElementUtils());
+        if (stale == null) {
+            stale = new MessageIndex(environment, output)
+                    .others(compiled).stream()
+                            .filter(new StaleCodecs(environment, compiled, models)::isStale)
+                            .map(TypeElement::toString)
+                            .toList();
+            FOUND.put(environment.getElementUtils(), stale);
+        }
+        return stale;
+    }
+
+    private boolean isStale(TypeElement type) {
+        // A processor may be about to generate the record again, and the compiler accepts its codec only once.
+        if (ImportedRecords.isReplaced(elements, type)
+                || lastModified(
+                                StandardLocation.SOURCE_OUTPUT,
+                                ClassName.get(type).topLevelClassName(),
+                                ".java")
+                        > 0) {
+            return false;
+        }
+        // An error or a missing type must be reported, because the provider would lose the message.
+        return models.apply(type).map(this::isStale).orElse(true);
+    }
+
+    private boolean isStale(MessageModel message) {
+        ClassName name = message.codecName();
+        TypeElement codec = elements.getTypeElement(name.canonicalName());
+        if (CodecFingerprint.dependencies(message).isEmpty() || codec == null) {
+            return false;
+        }
+        // A compilation that failed has left a source that was never checked, and that javac prefers to the class.
+        if (!compiled.has(codec)
+                && lastModified(StandardLocation.SOURCE_OUTPUT, name, ".java")
+                        > lastModified(StandardLocation.CLASS_OUTPUT, name, ".class")) {
+            return true;
+        }
+        // Earlier releases wrote no fingerprint. Their codec may be correct, and -Xlint:processing warns if it is
+        // replaced.
+        String constants = compiled.has(codec) ? constants(codec) : classFile(name);
+        return constants.contains(CodecFingerprint.CONSTANT) && !constants.contains(CodecFingerprint.of(message));
+    }
+
+    private static String constants(TypeElement codec) {
+        return ElementFilter.fieldsIn(codec.getEnclosedElements()).stream()
+                .map(field -> field.getSimpleName() + "=" + field.getConstantValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Returns the bytes of a class as text, which includes its constants. Listing its members would load the records
+     * nested in it, which javac then cannot compile again: see {@link ImportedRecords}.
+     */
+    private String classFile(ClassName type) {
+        try (InputStream file = environment
+                .getFiler()
+                .getResource(StandardLocation.CLASS_OUTPUT, "", path(type, ".class"))
+                .openInputStream()) {
+            return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
+        } catch (IOException | IllegalArgumentException e) {
+            return "";
+        }
+    }
+
+    private long lastModified(StandardLocation location, ClassName type, String extension) {
+        return ClassOutput.lastModified(environment, location, path(type, extension));
+    }
+
+    private static String path(ClassName type, String extension) {
+        return type.canonicalName().replace('.', '/') + extension;
+    }
+}

@@ -1,0 +1,2 @@
+/** What earlier compilations left in the output directory, and which of it is stale. */
+package dev.wirecord.processor.incremental;

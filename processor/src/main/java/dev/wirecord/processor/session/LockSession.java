@@ -1,0 +1,215 @@
+package dev.wirecord.processor.session;
+
+import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compilation.ListedMessage;
+import dev.wirecord.processor.compiler.JavacEnvironment;
+import dev.wirecord.processor.compiler.JavacOutcome;
+import dev.wirecord.processor.declaration.MessageAnnotations;
+import dev.wirecord.processor.diagnostic.ClassProblem;
+import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.LockProblem;
+import dev.wirecord.processor.diagnostic.Reporter;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
+import dev.wirecord.processor.diagnostic.TypeProblem;
+import dev.wirecord.processor.incremental.ClassOutput;
+import dev.wirecord.processor.lock.RemovedFieldSchemas;
+import dev.wirecord.processor.lock.WireLock;
+import dev.wirecord.processor.model.ClassAccess;
+import dev.wirecord.processor.model.MessageModel;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.Elements;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the wire lock to one compilation: decides whether the lock applies, and when it is written. */
+public final class LockSession {
+
+    /** The lock of each compilation, which its processors would otherwise parse again for every event. */
+    private static final Map<Elements, RemovedFieldSchemas> REMOVED = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private final ProcessingEnvironment environment;
+    private final CompiledTypes compiled;
+    private final Reporter reporter;
+    private final LockOptions options;
+    private @Nullable JavacOutcome outcome;
+    private @Nullable WireLock lock;
+
+    public LockSession(ProcessingEnvironment environment, CompiledTypes compiled, Reporter reporter) {
+        this.environment = environment;
+        this.compiled = compiled;
+        this.reporter = reporter;
+        this.options = LockOptions.of(environment);
+        if (options.file() != null && !options.isReadOnly()) {
+            // A method reference would load javac's API under other compilers too.
+            JavacEnvironment.unwrap(environment).ifPresent(javac -> outcome = JavacOutcome.listen(javac));
+        }
+    }
+
+    /** Returns the schema's attributes for the fields that an event by name has lost; none without a lock. */
+    public static List<String> removedFields(
+            ProcessingEnvironment environment, MessageModel event, SourceAnchor anchor) {
+        String file = LockOptions.of(environment).file();
+        return file == null
+                ? List.of()
+                : REMOVED.computeIfAbsent(environment.getElementUtils(), key -> new RemovedFieldSchemas(file, anchor))
+                        .attributes(event);
+    }
+
+    /** Registers the classes of a round, which must compile before the lock is written. */
+    public void add(RoundEnvironment round) {
+        if (outcome != null) {
+            outcome.expect(round);
+        }
+    }
+
+    /**
+     * Compares all messages found so far with the lock.
+     *
+     * @param earlier the messages that earlier compilations left in the output directory
+     */
+    public void check(
+            List<ListedMessage> messages, List<ListedMessage> earlier, ClassOutput output, Diagnostics diagnostics) {
+        if (messages.isEmpty()) {
+            return;
+        }
+        SourceAnchor anchor = SourceAnchor.at(messages.get(0).type());
+        options.validate(anchor, diagnostics);
+        String file = options.file();
+        if (file == null) {
+            reportUnlocked(messages, output, diagnostics);
+            return;
+        }
+        WireLock found = new WireLock(file, anchor, diagnostics);
+        if (applies(found.records(), output)) {
+            lock = found;
+            if (options.base() != null) {
+                found.compareWith(options.base(), options.isStrict());
+            }
+            // As in the provider, a recompiled message takes the key from a class left by an earlier compilation.
+            Predicate<String> keepsBlock = record -> message(record)
+                    .filter(type -> compiled.has(type) || !output.has(type))
+                    .isPresent();
+            messages.forEach(message -> found.followKey(message.model(), keepsBlock));
+            addStableVersions(found, messages, earlier);
+            found.noteMoved(record ->
+                    output.isElsewhere(record, compiled) && message(record).isPresent());
+        } else if (!output.isOfTests()) {
+            // Not an error, because modules and source sets can inherit the option with another module's lock.
+            diagnostics.report(anchor, LockProblem.LOCK_NOT_APPLIED, file, Collections.min(found.records()));
+        }
+    }
+
+    /** Warns about each event with a class, and prints one note for all other events. */
+    private static void reportUnlocked(List<ListedMessage> messages, ClassOutput output, Diagnostics diagnostics) {
+        boolean needsNote = !output.isOfTests();
+        for (ListedMessage message : messages) {
+            SourceAnchor anchor = SourceAnchor.at(message.type());
+            if (message.model().structs().stream().anyMatch(struct -> struct.access() instanceof ClassAccess)) {
+                diagnostics.report(
+                        anchor, ClassProblem.CLASS_WITHOUT_LOCK, message.type().getSimpleName());
+            } else if (needsNote && message.declaration().isEvent() && !anchor.isMeant()) {
+                diagnostics.report(anchor, TypeProblem.EVENT_WITHOUT_LOCK);
+                needsNote = false;
+            }
+        }
+    }
+
+    /** Adds the messages. A response version is stable only once the request with its API key has it as stable. */
+    private void addStableVersions(WireLock lock, List<ListedMessage> messages, List<ListedMessage> earlier) {
+        Map<Integer, ListedMessage> recompiled = requestsByKey(messages);
+        Map<Integer, ListedMessage> requests = requestsByKey(earlier);
+        requests.putAll(recompiled);
+        // Recompiling a request alone can make a version of its response stable.
+        Stream<ListedMessage> responses = earlier.stream()
+                .filter(message -> requestOf(message, recompiled).isPresent());
+        Stream.concat(messages.stream(), responses).forEach(message -> {
+            int own = lock.highestStable(message.model());
+            int limit = requestOf(message, requests)
+                    .map(request -> lock.highestStable(request.model()))
+                    .orElse(own);
+            lock.add(
+                    message.model(),
+                    message.declaration(),
+                    message.original() == null ? null : message.original().body(),
+                    Math.min(own, limit),
+                    name -> environment.getElementUtils().getTypeElement(name) != null,
+                    field -> field.initializer(environment));
+        });
+    }
+
+    private static Map<Integer, ListedMessage> requestsByKey(List<ListedMessage> messages) {
+        Map<Integer, ListedMessage> requests = new HashMap<>();
+        for (ListedMessage message : messages) {
+            MessageSchema schema = message.model().schema();
+            if (schema.type() == MessageType.REQUEST && !message.model().isRetired()) {
+                requests.put(schema.apiKey(), message);
+            }
+        }
+        return requests;
+    }
+
+    private static Optional<ListedMessage> requestOf(ListedMessage message, Map<Integer, ListedMessage> requests) {
+        MessageSchema schema = message.model().schema();
+        return schema.type() == MessageType.RESPONSE
+                ? Optional.ofNullable(requests.get(schema.apiKey()))
+                : Optional.empty();
+    }
+
+    /** Reports locked messages that no longer exist, and schedules the update of the file. */
+    public void finish(boolean errorRaised) {
+        WireLock checked = lock;
+        if (checked == null) {
+            return;
+        }
+        Diagnostics diagnostics = checked.checkRemoved(record -> message(record).isEmpty());
+        print(diagnostics);
+        if (errorRaised || !diagnostics.isClean()) {
+            return;
+        }
+        if (options.isReadOnly()) {
+            print(options.requiresCurrentFile() ? checked.checkUpToDate() : checked.checkExists());
+            if (options.isStrict()) {
+                print(checked.writeReceipt());
+            }
+        } else if (checked.hasUpdates() && outcome != null) {
+            outcome.onSuccess(() -> print(checked.write()));
+        } else if (checked.hasUpdates()) {
+            print(checked.write());
+        }
+    }
+
+    /**
+     * Returns whether the lock belongs to this compilation, and not to one on the class path. Tests never create a lock,
+     * because it would be that of main sources without messages.
+     */
+    private boolean applies(Set<String> records, ClassOutput output) {
+        Predicate<String> isElsewhere = record -> output.isElsewhere(record, compiled);
+        return output.isOfTests()
+                ? !records.isEmpty() && records.stream().noneMatch(isElsewhere)
+                : records.isEmpty()
+                        || !records.stream()
+                                .allMatch(isElsewhere.and(
+                                        record -> message(record).isPresent()));
+    }
+
+    private Optional<TypeElement> message(String record) {
+        return Optional.ofNullable(environment.getElementUtils().getTypeElement(record))
+                .filter(MessageAnnotations::isMessage);
+    }
+
+    private void print(Diagnostics diagnostics) {
+        reporter.print(diagnostics, environment.getMessager());
+    }
+}
