@@ -71,6 +71,7 @@
         <executions>
           <execution>
             <id>schemas</id>
+            <phase>compile</phase>
             <goals>
               <goal>jar</goal>
             </goals>

@@ -2,7 +2,7 @@ package com.example;
 
 import dev.wirecord.serde.FallbackFormat;
 import dev.wirecord.serde.WirecordDeserializer;
-import dev.wirecord.serde.WirecordSerializer;
+import dev.wirecord.serde.WirecordSerde;
 import io.micronaut.configuration.kafka.serde.JsonSerdeRegistry;
 import io.micronaut.configuration.kafka.serde.SerdeRegistry;
 import jakarta.inject.Singleton;
@@ -17,7 +17,7 @@ record OrderSerdes(JsonSerdeRegistry json) implements SerdeRegistry {
             return null;
         }
         return Serdes.serdeFrom(
-                WirecordSerializer.of(type), // Until step 3: json.getSerializer(type)
+                WirecordSerde.of(type).withTypeHeader().serializer(), // Until step 3: json.getSerializer(type)
                 WirecordDeserializer.of(type).withFallback(FallbackFormat.JSON, json.getDeserializer(type)));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.wirecord.net.MockBroker;
+import dev.wirecord.record.RecordHeader;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.json.JsonMapper;
 import java.time.Duration;
@@ -17,6 +18,9 @@ class MigrationTest {
         try (MockBroker kafka = MockBroker.start();
                 var context = ApplicationContext.run(Map.of("kafka.bootstrap.servers", kafka.address()))) {
             Migration.check(kafka, context.getBean(JsonMapper.class)::writeValueAsBytes, "orders-dlt");
+            assertThat(kafka.topic("accepted").records())
+                    .allSatisfy(each -> assertThat(each.record().headers())
+                            .contains(RecordHeader.of("wirecord.value.type", "Order")));
 
             await().atMost(Duration.ofSeconds(120))
                     .untilAsserted(() -> assertThat(context.getBean(Audit.class).seen())

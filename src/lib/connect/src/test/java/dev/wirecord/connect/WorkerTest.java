@@ -76,6 +76,8 @@ class WorkerTest {
             copies.forEach(copy -> assertEquals(hex(key), hex(copy.key())));
             assertEquals(header(copies.get(0), "schema"), header(copies.get(1), "schema"));
             assertEquals("[String, String, Date, String, Integer, String]", header(copies.get(0), "types"));
+            assertEquals("Order", header(copies.get(0), "wirecord.value.type"));
+            assertEquals("Refund", header(refunds.get(0), "wirecord.value.type"));
             assertEquals(List.of(hex(refund)), values(refunds));
             assertEquals("[BigDecimal, Struct]", header(refunds.get(0), "types"));
             assertEquals(List.of(hex(json), hex(truncated)), values(dead));

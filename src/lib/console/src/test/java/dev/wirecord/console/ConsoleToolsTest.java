@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.MockRecord;
+import dev.wirecord.record.RecordHeader;
 import dev.wirecord.support.Page;
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -71,25 +75,46 @@ class ConsoleToolsTest {
         assertEquals(
                 ByteBuffer.wrap(first.bytes(0)),
                 kafka.topic("orders").records().get(0).record().value());
+        assertEquals(
+                List.of(RecordHeader.of("wirecord.value.type", "Order")),
+                kafka.topic("orders").records().get(0).record().headers());
         assertRuns(commands.get(1));
+        abortARecord();
         kafka.topic("orders")
                 .produce("k", "not an order", Map.of("trace", "a1"))
                 .produce(new byte[] {-1}, first.bytes(1));
         assertRuns(commands.get(2));
 
-        assertEquals(5, contents("orders").size());
-        assertEquals(contents("orders"), contents("orders-copy"));
+        List<List<Object>> committed = contents("orders").stream()
+                .filter(record -> !record.contains(UTF_8.encode("aborted")))
+                .toList();
+        assertEquals(5, committed.size());
+        assertEquals(committed, contents("orders-copy"));
+    }
+
+    private void abortARecord() throws Exception {
+        Map<String, Object> configs = Map.of("bootstrap.servers", kafka.address(), "transactional.id", "shop");
+        try (var producer = new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", "aborted")).get(120, TimeUnit.SECONDS);
+            producer.abortTransaction();
+        }
     }
 
     @Test
     @Tag("slow")
     void theProducerSendsTheLinesBeforeAnInvalidOneAndFails() throws Exception {
-        Files.writeString(directory.resolve("orders.jsonl"), "null\n{\"customer\": 7}\nnull\n");
+        Files.writeString(directory.resolve("orders.jsonl"), """
+                {"value": null}
+                {"value": {"customer": 7}}
+                {"value": null}
+                """);
 
         Result result = run(MANUAL.commands().get(0).line());
 
         assertEquals(1, result.exitCode());
-        assertTrue(result.errors().contains("Invalid input on line 2: Order v1, customer"), result.errors());
+        assertTrue(result.errors().contains("Invalid input on line 2: value: Order v1, customer"), result.errors());
         assertEquals(1, contents("orders").size());
     }
 

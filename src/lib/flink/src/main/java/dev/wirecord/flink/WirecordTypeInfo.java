@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * column as {@code DataTypes.of(Order.class)} to get a field for each component.
  *
  * <p>For enums, optionals, tagged fields and decimals, annotate the record with {@code @DataTypeHint(allowRawGlobally =
- * HintFlag.TRUE, defaultDecimalPrecision = 18, defaultDecimalScale = 2)}. Inside a table, values have Flink's own
+ * HintFlag.TRUE, defaultDecimalPrecision = 38, defaultDecimalScale = 18)}. Flink rounds each decimal to that scale, and
+ * turns one that exceeds the precision into null. Inside a table, values have Flink's own
  * encoding, with Kryo for {@code RAW} fields.
  *
  * @param <T> the record

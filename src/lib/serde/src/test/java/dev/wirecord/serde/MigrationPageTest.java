@@ -1,16 +1,20 @@
 package dev.wirecord.serde;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.support.Page;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.errors.SerializationException;
@@ -20,6 +24,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.TopologyTestDriver;
+import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
@@ -34,6 +39,17 @@ class MigrationPageTest {
 
     @KafkaEvent
     record Cart(String customer, List<String> items) {}
+
+    @KafkaEvent
+    record Invoice(String customer) {}
+
+    // tag::manual[]
+    public static class Step2Serde extends Serdes.WrapperSerde<Object> {
+        public Step2Serde() {
+            super(new JacksonJsonSerializer<>(), new WirecordDeserializer<>());
+        }
+    }
+    // end::manual[]
 
     /** Stands for a class that Avro has generated. */
     record AvroCart(CharSequence customer) {}
@@ -56,7 +72,8 @@ class MigrationPageTest {
                 WirecordDeserializer.of(Cart.class).withFallback(FallbackFormat.JSON, jsonDeserializer);
 
         Serde<Cart> step2 = Serdes.serdeFrom(jsonSerializer, both);
-        Serde<Cart> step3 = Serdes.serdeFrom(WirecordSerializer.of(Cart.class), both);
+        Serde<Cart> step3 =
+                Serdes.serdeFrom(WirecordSerde.of(Cart.class).withTypeHeader().serializer(), both);
         // end::manual[]
         readsBoth = step2;
         writesWirecord = step3;
@@ -69,6 +86,81 @@ class MigrationPageTest {
     @Test
     void thePageShowsTheseExamples() {
         Page.read("guide/11-migration.md").assertShowsExamplesOf(MigrationPageTest.class);
+    }
+
+    /** Returns the chapter's configs of step 2, with this test's topics and classes. */
+    static Map<String, Object> step2Configs() {
+        List<String> listings = Page.read("guide/11-migration.md").blocks("properties");
+        String step = listings.get(0) + "\n" + listings.get(1);
+        Map<String, Object> configs = new HashMap<>();
+        for (String line : Page.matches("properties\\.(wirecord\\..*)", step)) {
+            String[] config = line.replace("orders:com.example.OrderEvent", "carts:" + Cart.class.getName())
+                    .replace("com.example.Invoice", Invoice.class.getName())
+                    .split("=", 2);
+            configs.put(config[0], config[1]);
+        }
+        configs.put("spring.json.value.default.type", Cart.class.getName());
+        return configs;
+    }
+
+    @Test
+    void aConsumerWithTheChaptersConfigsReadsWhatStreamsWritesAtStep3() {
+        Serde<Invoice> invoices = WirecordSerde.of(Invoice.class).withTypeHeader();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("invoices", Consumed.with(TEXT, invoices))
+                .mapValues(invoice -> CART)
+                .to("carts", Produced.with(TEXT, writesWirecord));
+
+        try (TopologyTestDriver driver = driver(builder, Map.of());
+                Deserializer<Object> consumer = new WirecordDeserializer<>()) {
+            consumer.configure(step2Configs(), false);
+            driver.createInputTopic("invoices", TEXT.serializer(), invoices.serializer())
+                    .pipeInput("1", new Invoice("ann"));
+            var sent = driver.createOutputTopic(
+                            "carts", TEXT.deserializer(), Serdes.ByteArray().deserializer())
+                    .readRecord();
+
+            assertEquals(CART, consumer.deserialize("carts", sent.headers(), sent.value()));
+            assertEquals(CART, consumer.deserialize("carts-dlt", sent.headers(), sent.value()));
+        }
+    }
+
+    @Test
+    void theDefaultSerdeOfStep2ReadsBothFormatsAndWritesJson() {
+        Map<String, Object> configs = step2Configs();
+        configs.put("wirecord.value.class", Cart.class.getName());
+
+        assertArrayEquals(write(json, CART), reduceWithTheDefaultSerde(configs));
+    }
+
+    @Test
+    void theTopicsAloneGiveAStateStoreNoClass() {
+        Throwable failure = assertThrows(StreamsException.class, () -> reduceWithTheDefaultSerde(step2Configs()));
+
+        String message = String.valueOf(failure.getCause());
+        assertTrue(message.contains("-changelog") && message.contains("wirecord.value.class"), message);
+    }
+
+    /** Passes a cart in each format through a state store, and returns the second output. */
+    private byte[] reduceWithTheDefaultSerde(Map<String, Object> configs) {
+        configs.put("default.key.serde", Serdes.StringSerde.class);
+        configs.put("default.value.serde", Step2Serde.class.getName());
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream("carts")
+                .groupByKey()
+                .reduce((stored, next) -> stored)
+                .toStream()
+                .to("out");
+
+        try (TopologyTestDriver driver = driver(builder, configs)) {
+            driver.createInputTopic("carts", TEXT.serializer(), writesWirecord.serializer())
+                    .pipeInput("1", CART);
+            driver.createInputTopic("carts", TEXT.serializer(), jsonSerializer).pipeInput("1", CART);
+            return driver.createOutputTopic(
+                            "out", TEXT.deserializer(), Serdes.ByteArray().deserializer())
+                    .readValuesToList()
+                    .get(1);
+        }
     }
 
     @Test
@@ -147,11 +239,8 @@ class MigrationPageTest {
                         (cart, customer) -> customer)
                 .toStream()
                 .to("out", Produced.with(TEXT, TEXT));
-        Properties configs = new Properties();
-        configs.put("state.dir", stateDirectory.toString());
-        configs.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
 
-        try (TopologyTestDriver driver = new TopologyTestDriver(builder.build(), configs)) {
+        try (TopologyTestDriver driver = driver(builder, Map.of())) {
             var customers = driver.createInputTopic("customers", TEXT.serializer(), TEXT.serializer());
             var left = driver.createInputTopic(
                     "carts", TEXT.serializer(), Serdes.ByteArray().serializer());
@@ -164,6 +253,14 @@ class MigrationPageTest {
             return driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer())
                     .readValuesToList();
         }
+    }
+
+    private TopologyTestDriver driver(StreamsBuilder builder, Map<String, ?> serdeConfigs) {
+        Properties configs = new Properties();
+        configs.putAll(serdeConfigs);
+        configs.put("state.dir", stateDirectory.toString());
+        configs.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+        return new TopologyTestDriver(builder.build(), configs);
     }
 
     private static byte[] write(Serde<Cart> serde, Cart cart) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.Page;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,30 @@ class PomTest {
         shop.replace("pom.xml", "<module>events</module>", "<module>till</module>");
 
         shop.succeed("mvn compile && ls till/target/classes/Till.class");
+    }
+
+    @Test
+    void aConsumerInTheSameBuildSeesOnlyTheSchemasOfTheProducer() throws Exception {
+        List<String> listings = Page.read("reference/frameworks.md")
+                .section("Schemas for copies")
+                .blocks("xml");
+        shop.replace("pom.xml", "${project.build.directory}/schemas", "${project.build.outputDirectory}/orders");
+        shop.addToPom("events", "<build><plugins>" + listings.get(0) + "</plugins></build>");
+        String dependency =
+                listings.get(1).replace("net.example", "org.example").replace("orders", "events");
+        shop.addToPom("api", "<dependencies>" + dependency + "</dependencies>");
+        shop.write("api/src/main/java/pay/Order.java", """
+                package pay;
+                @dev.wirecord.annotation.KafkaEvent(byName = true, copyOf = "orders/Order.json")
+                record Order(String id) {}
+                """);
+
+        String classPath = Page.matches("testPath = (.*/api/.*)", shop.succeed("mvn -X test-compile"))
+                .get(0);
+
+        assertTrue(
+                classPath.contains("events-1.0-schemas.jar") && !classPath.contains("events/target/classes"),
+                classPath);
     }
 
     @Test
