@@ -134,15 +134,17 @@ public final class DryRunSerializer<T> implements Serializer<T> {
                     interval(configs));
         }
         Settings<T> current = settings();
-        current.previous.configure(configs, isKey);
+        ConfiguredClasses.configure(
+                current.previous, configs.get(SERIALIZER_CONFIG), each -> each.configure(configs, isKey));
         if (current.reader != null) {
-            current.reader.configure(configs, isKey);
+            ConfiguredClasses.configure(
+                    current.reader, configs.get(DESERIALIZER_CONFIG), each -> each.configure(configs, isKey));
         }
     }
 
     private static @Nullable Deserializer<?> reader(Map<String, ?> configs) {
         Object type = configs.get(DESERIALIZER_CONFIG);
-        return type == null ? null : SerdeConfigs.instantiate(DESERIALIZER_CONFIG, type, Deserializer.class);
+        return type == null ? null : ConfiguredClasses.instantiate(DESERIALIZER_CONFIG, type, Deserializer.class);
     }
 
     @SuppressWarnings("unchecked") // Only the user can make a client's type arguments match its configs.
@@ -152,7 +154,7 @@ public final class DryRunSerializer<T> implements Serializer<T> {
             throw new ConfigException("Missing required config " + SERIALIZER_CONFIG
                     + ": set it to the class name of the previous serializer");
         }
-        Serializer<T> previous = SerdeConfigs.instantiate(SERIALIZER_CONFIG, type, Serializer.class);
+        Serializer<T> previous = ConfiguredClasses.instantiate(SERIALIZER_CONFIG, type, Serializer.class);
         if (previous instanceof DryRunSerializer) {
             throw new ConfigException(SERIALIZER_CONFIG, type, "it must be the class that writes the previous format");
         }

@@ -43,7 +43,7 @@ final class FallbackConfigs {
         }
         FallbackFormat parsed = format(format);
         Deserializer<?> previous =
-                SerdeConfigs.instantiate(VALUE_FALLBACK_DESERIALIZER_CONFIG, type, Deserializer.class);
+                ConfiguredClasses.instantiate(VALUE_FALLBACK_DESERIALIZER_CONFIG, type, Deserializer.class);
         return new Fallback<>(parsed, previous, null);
     }
 
@@ -74,7 +74,10 @@ final class FallbackConfigs {
     static void configure(Fallback<?> fallback, Map<String, ?> configs, boolean isKey) {
         Map<String, Object> own = new HashMap<>(configs);
         own.replace(VALUE_FALLBACK_DESERIALIZER_CONFIG, NESTED);
-        fallback.deserializer().configure(own, isKey);
+        ConfiguredClasses.configure(
+                fallback.deserializer(),
+                configs.get(VALUE_FALLBACK_DESERIALIZER_CONFIG),
+                each -> each.configure(own, isKey));
     }
 
     private static FallbackFormat format(Object value) {

@@ -132,7 +132,7 @@ final class SerdeConfigs {
 
     @SuppressWarnings("unchecked") // Only the user can make a client's type arguments match its configs.
     private static <T> MessageCodec<T> codec(String config, Object value) {
-        Class<T> recordType = (Class<T>) ConfigDef.parseType(config, value, ConfigDef.Type.CLASS);
+        Class<T> recordType = (Class<T>) ConfiguredClasses.load(config, value);
         try {
             return codecOf(recordType);
         } catch (KafkaCodecException e) {
@@ -156,22 +156,6 @@ final class SerdeConfigs {
                     : ValueEncoder.of(codec, versions.toString());
         } catch (IllegalArgumentException | UnsupportedVersionException e) {
             throw invalid(config, versions, e);
-        }
-    }
-
-    /** Creates an instance of the class that a config names. */
-    static <T> T instantiate(String config, Object value, Class<T> supertype) {
-        Class<?> type = (Class<?>) ConfigDef.parseType(config, value, ConfigDef.Type.CLASS);
-        try {
-            return type.asSubclass(supertype).getConstructor().newInstance();
-        } catch (ClassCastException | ReflectiveOperationException e) {
-            ConfigException error = new ConfigException(
-                    config,
-                    type.getName(),
-                    "it must be a " + supertype.getSimpleName()
-                            + " with a public no-argument constructor that succeeds");
-            error.initCause(e);
-            throw error;
         }
     }
 

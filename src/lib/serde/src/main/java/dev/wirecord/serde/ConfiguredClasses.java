@@ -1,0 +1,86 @@
+package dev.wirecord.serde;
+
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the classes that configs name: as Kafka does, with the context class loader, and then with this library's. In a
+ * Spring Boot jar, the context class loader of the common pool sees neither the application nor its libraries, and a
+ * producer is created by whichever thread sends first.
+ */
+final class ConfiguredClasses {
+
+    private ConfiguredClasses() {}
+
+    /** Returns the class for a config's value, which is a class or its name. */
+    static Class<?> load(String config, Object value) {
+        try {
+            return (Class<?>) ConfigDef.parseType(config, value, ConfigDef.Type.CLASS);
+        } catch (ConfigException notFound) {
+            try {
+                return Class.forName(value.toString().trim());
+            } catch (ClassNotFoundException e) {
+                throw notFound;
+            }
+        }
+    }
+
+    /** Creates an instance of the class that a config names. */
+    static <T> T instantiate(String config, Object value, Class<T> supertype) {
+        Class<?> type = load(config, value);
+        return callWithLoaderOf(type, value, () -> construct(config, type, supertype));
+    }
+
+    /** Configures an instance with the context class loader that {@link #instantiate} uses for the config's value. */
+    static <T> void configure(T instance, @Nullable Object value, Consumer<T> configure) {
+        callWithLoaderOf(instance.getClass(), value, () -> {
+            configure.accept(instance);
+            return instance;
+        });
+    }
+
+    private static <T> T construct(String config, Class<?> type, Class<T> supertype) {
+        try {
+            return type.asSubclass(supertype).getConstructor().newInstance();
+        } catch (ClassCastException | ReflectiveOperationException e) {
+            ConfigException error = new ConfigException(
+                    config,
+                    type.getName(),
+                    "it must be a " + supertype.getSimpleName()
+                            + " with a public no-argument constructor that succeeds");
+            error.initCause(e);
+            throw error;
+        }
+    }
+
+    /**
+     * Runs code of a configured class that loads further classes by name, as Spring's JSON deserializer does. If the context
+     * class loader lacks the configured class, this library's replaces it during the call.
+     */
+    private static <T> T callWithLoaderOf(Class<?> type, @Nullable Object value, Supplier<T> action) {
+        boolean isNamed = value instanceof String name && name.trim().equals(type.getName());
+        if (!isNamed || isVisible(type.getName())) {
+            return action.get();
+        }
+        Thread thread = Thread.currentThread();
+        ClassLoader context = thread.getContextClassLoader();
+        thread.setContextClassLoader(ConfiguredClasses.class.getClassLoader());
+        try {
+            return action.get();
+        } finally {
+            thread.setContextClassLoader(context);
+        }
+    }
+
+    private static boolean isVisible(String name) {
+        try {
+            ConfigDef.parseType(name, name, ConfigDef.Type.CLASS);
+            return true;
+        } catch (ConfigException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.wirecord.serde;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.wirecord.serde.MigrationPageTest.Cart;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
+import org.springframework.kafka.support.serializer.JacksonJsonSerializer;
+
+/** Configures serdes in a thread whose context class loader lacks the application, like the common pool in a Spring Boot jar. */
+class ConfiguredClassesTest {
+
+    private static final ClassLoader JDK_ONLY = ClassLoader.getPlatformClassLoader();
+    private static final Cart CART = new Cart("ann", List.of());
+    private static final byte[] JSON = "{\"customer\":\"ann\",\"items\":[]}".getBytes(UTF_8);
+
+    private final ClassLoader original = Thread.currentThread().getContextClassLoader();
+    private final Map<String, Object> configs = MigrationPageTest.step2Configs();
+
+    @BeforeEach
+    void hideTheApplication() {
+        Thread.currentThread().setContextClassLoader(JDK_ONLY);
+    }
+
+    @AfterEach
+    void restoreTheLoader() {
+        Thread.currentThread().setContextClassLoader(original);
+    }
+
+    @Test
+    void findsRecordsAndTheFallback() {
+        configs.put("wirecord.value.class", " " + Cart.class.getName() + " ");
+        try (WirecordSerde<Cart> serde = new WirecordSerde<>()) {
+            serde.configure(configs, false);
+
+            for (String topic : List.of("carts", "unlisted")) {
+                assertEquals(
+                        CART,
+                        serde.deserializer()
+                                .deserialize(topic, serde.serializer().serialize(topic, CART)));
+                assertEquals(CART, serde.deserializer().deserialize(topic, JSON));
+            }
+        }
+        assertSame(JDK_ONLY, Thread.currentThread().getContextClassLoader());
+    }
+
+    @Test
+    void aDryRunFindsItsDelegatesAndTheyFindTheirClasses() {
+        configs.put("wirecord.value.dry.run.serializer", JacksonJsonSerializer.class.getName());
+        configs.put("wirecord.value.dry.run.deserializer", JacksonJsonDeserializer.class.getName());
+        try (DryRunSerializer<Cart> dryRun = new DryRunSerializer<>()) {
+            dryRun.configure(configs, false);
+
+            assertArrayEquals(JSON, dryRun.serialize("carts", new RecordHeaders(), CART));
+            assertEquals(1, dryRun.checkedValues());
+            assertEquals(List.of(), dryRun.findings());
+        }
+    }
+
+    @Test
+    void restoresTheContextClassLoaderIfADelegateFails() {
+        configs.put("spring.json.value.default.type", "shop.Missing");
+
+        assertThrows(IllegalStateException.class, () -> new WirecordDeserializer<>().configure(configs, false));
+        assertSame(JDK_ONLY, Thread.currentThread().getContextClassLoader());
+    }
+
+    @Test
+    void prefersTheContextClassLoader() throws Exception {
+        URL classes = Cart.class.getProtectionDomain().getCodeSource().getLocation();
+        try (URLClassLoader plugin = new URLClassLoader(new URL[] {classes}, JDK_ONLY)) {
+            Thread.currentThread().setContextClassLoader(plugin);
+
+            assertSame(
+                    plugin,
+                    ConfiguredClasses.load("wirecord.value.class", Cart.class.getName())
+                            .getClassLoader());
+        }
+    }
+
+    @Test
+    void reportsAClassThatNeitherLoaderHas() {
+        ConfigException error = assertThrows(
+                ConfigException.class,
+                () -> new WirecordSerializer<>().configure(Map.of("wirecord.value.class", "shop.Missing"), false));
+
+        assertEquals(
+                "Invalid value shop.Missing for configuration wirecord.value.class: Class shop.Missing could not be found.",
+                error.getMessage());
+    }
+}
