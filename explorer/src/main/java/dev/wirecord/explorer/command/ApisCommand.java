@@ -12,6 +12,7 @@ import dev.wirecord.explorer.command.option.OutputOptions;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.TextTable;
 import dev.wirecord.explorer.names.ReleaseNames;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class ApisCommand implements Callable<Integer> {
             new ReleaseTable(ReleaseNames.release(release)).print(output);
             return ExitCodes.SOUND;
         }
-        CodecRegistry registry = CodecRegistry.load();
+        CodecRegistry registry = LoadedMessages.all();
         List<Row> rows =
                 registry.apis().stream().map(api -> Row.of(api, registry)).toList();
         if (output.isJson()) {

@@ -3,6 +3,7 @@ package dev.wirecord.explorer.command;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.DuplicateCodecException;
 import dev.wirecord.explorer.command.terminal.OutOfMemory;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -61,7 +62,7 @@ public final class ClassPathOption implements IExecutionStrategy {
         try (URLClassLoader loader =
                 new URLClassLoader(ClassPathEntries.parse(classPath), ClassPathOption.class.getClassLoader())) {
             thread.setContextClassLoader(loader);
-            if (CustomMessages.load().entries().isEmpty()) {
+            if (LoadedMessages.custom().entries().isEmpty()) {
                 throw invalid(
                         command,
                         "no custom messages in " + classPath + "; add the jar or classes directory that"

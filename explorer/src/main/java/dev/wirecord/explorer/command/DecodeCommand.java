@@ -18,6 +18,7 @@ import dev.wirecord.explorer.json.JsonDecoder;
 import dev.wirecord.explorer.json.JsonTexts;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.json.RecordsForm;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.values.ValuePrinter;
 import dev.wirecord.explorer.values.ValueSplitter;
@@ -99,7 +100,7 @@ public final class DecodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        CodecRegistry registry = CodecRegistry.load();
+        CodecRegistry registry = LoadedMessages.all();
         if (recordsSize && (readable || message.prefixed(registry).isPresent())) {
             throw new ParameterException(
                     spec.commandLine(), "--records-size cannot be combined with --readable or --prefixed");

@@ -13,6 +13,7 @@ import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.json.JsonEncoder;
 import dev.wirecord.explorer.json.JsonTemplate;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.json.internal.WriteRanges;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
@@ -86,7 +87,7 @@ public final class EncodeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ChosenMessage chosen = target.chosen();
-        CodecRegistry registry = CodecRegistry.load();
+        CodecRegistry registry = LoadedMessages.all();
         MessageSchema schema = chosen.schema(chosen.registry(registry));
         Optional<Versions> range = prefix.isGiven() ? prefix.range(schema, target.version()) : Optional.empty();
         int version =

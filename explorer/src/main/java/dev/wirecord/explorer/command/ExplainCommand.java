@@ -31,6 +31,7 @@ import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.json.TreeJson;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.summary.Summarizer;
@@ -168,7 +169,7 @@ public final class ExplainCommand implements Callable<Integer> {
         if (records != null && records < 0) {
             throw new ParameterException(spec.commandLine(), "--records must not be negative, but was " + records);
         }
-        CodecRegistry registry = CodecRegistry.load();
+        CodecRegistry registry = LoadedMessages.all();
         TopicMessages topics = decoding.resolve(registry);
         int exitCode = explain(registry, topics);
         if (!summary && !output.isClosed()) {

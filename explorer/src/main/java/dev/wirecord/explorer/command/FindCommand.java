@@ -2,7 +2,6 @@ package dev.wirecord.explorer.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.command.option.HelpOption;
 import dev.wirecord.explorer.command.option.OutputOptions;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
@@ -10,6 +9,7 @@ import dev.wirecord.explorer.command.terminal.TextTable;
 import dev.wirecord.explorer.find.Finder;
 import dev.wirecord.explorer.find.Findings;
 import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -59,7 +59,7 @@ public final class FindCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String text = String.join(" ", words);
-        List<Line> lines = lines(new Finder(CodecRegistry.load()).find(text));
+        List<Line> lines = lines(new Finder(LoadedMessages.all()).find(text));
         if (lines.isEmpty()) {
             throw new InputException("no name contains \"" + text + "\"");
         }

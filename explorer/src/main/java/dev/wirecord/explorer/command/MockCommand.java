@@ -12,6 +12,7 @@ import dev.wirecord.explorer.command.terminal.LogLines;
 import dev.wirecord.explorer.input.FileArgument;
 import dev.wirecord.explorer.json.NumbersForm;
 import dev.wirecord.explorer.mock.MockCluster;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.text.VisibleText;
 import java.io.IOException;
@@ -123,7 +124,7 @@ public final class MockCommand implements Callable<Integer> {
     }
 
     private Consumer<Exchange> printer() {
-        CodecRegistry registry = CodecRegistry.load();
+        CodecRegistry registry = LoadedMessages.all();
         return shown.printer(registry, TopicMessages.none(), output, NumbersForm.NUMBER)
                 .live(shown.selector(registry, TopicMessages.none(), new FilterOptions()));
     }

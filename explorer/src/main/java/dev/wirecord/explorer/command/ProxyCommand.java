@@ -11,6 +11,7 @@ import dev.wirecord.explorer.command.option.TlsOptions;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.LogLines;
 import dev.wirecord.explorer.conversation.ExchangeSelector;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.explorer.send.ObservedCluster;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.explorer.text.VisibleText;
@@ -113,7 +114,7 @@ public final class ProxyCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--broker-port-base must be between 1 and 65535, but was " + brokerPortBase);
         }
-        CodecRegistry registry = CodecRegistry.load();
+        CodecRegistry registry = LoadedMessages.all();
         TopicMessages topics = decoding.resolve(registry);
         ExchangeSelector selector = shown.selector(registry, topics, filters);
         var printer = shown.printer(registry, topics, output, names.form()).live(selector);

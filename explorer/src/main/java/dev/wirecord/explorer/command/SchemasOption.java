@@ -1,6 +1,5 @@
 package dev.wirecord.explorer.command;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.schemafiles.SchemaClassLoader;
 import dev.wirecord.explorer.schemafiles.SchemaDirectories;
@@ -61,7 +60,7 @@ final class SchemasOption {
         }
         try {
             List<Path> paths = names.stream().map(new PathConverter()::convert).toList();
-            return paths.isEmpty() ? List.of() : SchemaDirectories.read(paths, CodecRegistry.load());
+            return paths.isEmpty() ? List.of() : SchemaDirectories.read(paths);
         } catch (WirecordJsonException | InputException | TypeConversionException e) {
             throw new ParameterException(arguments.commandSpec().commandLine(), source + ": " + e.getMessage(), e);
         }

@@ -20,6 +20,7 @@ import dev.wirecord.explorer.json.EncodedJson;
 import dev.wirecord.explorer.json.JsonTemplate;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.explorer.send.Broker;
 import dev.wirecord.explorer.send.ClientSecurity;
 import dev.wirecord.explorer.storage.TopicMessages;
@@ -150,7 +151,7 @@ public final class SendCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        CodecRegistry registry = CodecRegistry.load();
+        CodecRegistry registry = LoadedMessages.all();
         MessageNames messages = new MessageNames(registry);
         String name = messages.api(api).name();
         MessageSchema request = messages.message(name, MessageType.REQUEST);

@@ -1,7 +1,7 @@
 package dev.wirecord.explorer.command;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.command.terminal.ExitCodes;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.explorer.serve.PageServer;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -45,7 +45,7 @@ public final class ServeCommand implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
         }
-        try (PageServer server = PageServer.start(CodecRegistry.load(), port)) {
+        try (PageServer server = PageServer.start(LoadedMessages.all(), port)) {
             PrintWriter out = spec.commandLine().getOut();
             out.println("Open " + server.address() + " in a browser; Ctrl-C ends it.");
             if (out.checkError()) {

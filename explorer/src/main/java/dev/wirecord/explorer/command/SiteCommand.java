@@ -1,8 +1,8 @@
 package dev.wirecord.explorer.command;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.command.option.InputFile;
 import dev.wirecord.explorer.command.terminal.Progress;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.explorer.site.Site;
 import dev.wirecord.explorer.site.SiteWriter;
 import dev.wirecord.explorer.text.VisibleText;
@@ -55,7 +55,7 @@ public final class SiteCommand implements Callable<Integer> {
             throw new CommandLine.ParameterException(spec.commandLine(), "--output must be a directory, but was -");
         }
         PrintWriter out = spec.commandLine().getOut();
-        Site site = customOnly ? customSite() : new Site(CodecRegistry.load(), false);
+        Site site = customOnly ? customSite() : new Site(LoadedMessages.all(), false);
         int pages = site.paths().size();
         Progress progress = new Progress(spec.commandLine().getErr(), System.console() != null, pages, "pages");
         try {
@@ -75,7 +75,7 @@ public final class SiteCommand implements Callable<Integer> {
     }
 
     private Site customSite() {
-        Site site = Site.customOnly(CustomMessages.load());
+        Site site = Site.customOnly(LoadedMessages.custom());
         if (site.subjects().findAny().isEmpty()) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(),

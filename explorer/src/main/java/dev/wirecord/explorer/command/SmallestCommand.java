@@ -13,6 +13,7 @@ import dev.wirecord.explorer.command.terminal.TreePrinter;
 import dev.wirecord.explorer.facts.DisplayValues;
 import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.json.TreeJson;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.schema.MessageSchema;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Callable;
@@ -49,7 +50,7 @@ public final class SmallestCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ChosenMessage chosen = target.chosen();
-        CodecRegistry registry = chosen.registry(CodecRegistry.load());
+        CodecRegistry registry = chosen.registry(LoadedMessages.all());
         MessageSchema schema = chosen.schema(registry);
         MessageTree tree = tree(registry, schema, chosen.version(schema));
         if (output.isJson()) {

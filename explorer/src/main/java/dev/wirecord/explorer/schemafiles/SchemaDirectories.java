@@ -35,16 +35,25 @@ public final class SchemaDirectories {
     }
 
     /**
-     * Returns the messages of the directories, without those that are identical to a compiled or an earlier one.
+     * Returns the messages of the directories, without shadowed copies and those that are identical to a compiled or an
+     * earlier one.
      *
      * @throws WirecordJsonException if a directory is missing or empty, or a file is malformed
      * @throws InputException if two messages conflict
      */
-    public static List<MessageSchema> read(List<Path> directories, CodecRegistry compiled) {
-        SchemaDirectories found = new SchemaDirectories(compiled);
+    public static List<MessageSchema> read(List<Path> directories) {
+        List<Source> files = new ArrayList<>();
         for (Path directory : directories) {
             for (MessageSchema schema : SchemaFiles.readDirectory(directory)) {
-                found.add(schema, directory.toString());
+                files.add(new Source(schema, directory.toString()));
+            }
+        }
+        LoadedMessages loaded =
+                new LoadedMessages(files.stream().map(Source::schema).toList());
+        SchemaDirectories found = new SchemaDirectories(loaded.registry());
+        for (Source file : files) {
+            if (!loaded.isShadowed(file.schema())) {
+                found.add(file.schema(), file.place());
             }
         }
         return found.schemas;

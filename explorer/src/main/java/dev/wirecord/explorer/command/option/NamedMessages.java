@@ -1,7 +1,7 @@
 package dev.wirecord.explorer.command.option;
 
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.names.MessageNames;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.schema.MessageSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +18,6 @@ public final class NamedMessages {
 
     /** The request and the response of an API, or the one message of that name. */
     public List<MessageSchema> schemas() {
-        return new MessageNames(CodecRegistry.load()).messages(name);
+        return new MessageNames(LoadedMessages.all()).messages(name);
     }
 }

@@ -20,11 +20,17 @@ final class RecordNames {
      * @throws ParameterException if the name is unknown or ambiguous
      */
     static MessageSchema schema(CommandLine command, CodecRegistry registry, String name) {
+        // A copy that its original shadows can still be selected by its class.
+        boolean isListed = registry.entries().stream().anyMatch(entry -> hasName(entry, name));
+        return find(command, isListed ? registry : CodecRegistry.load(), name);
+    }
+
+    private static MessageSchema find(CommandLine command, CodecRegistry registry, String name) {
         List<CodecEntry> entries = registry.entries().stream()
                 .filter(entry -> !entry.versions().isNone())
                 .toList();
         List<String> classes = entries.stream()
-                .filter(entry -> names(entry).anyMatch(name.replace('$', '.')::equalsIgnoreCase))
+                .filter(entry -> hasName(entry, name))
                 .map(CodecEntry::recordName)
                 .toList();
         if (classes.isEmpty()) {
@@ -62,6 +68,10 @@ final class RecordNames {
             throw new ParameterException(
                     command, "class " + classes.get(0) + " was not found; add its jar to --class-path");
         }
+    }
+
+    private static boolean hasName(CodecEntry entry, String name) {
+        return names(entry).anyMatch(name.replace('$', '.')::equalsIgnoreCase);
     }
 
     private static Stream<String> names(CodecEntry entry) {
