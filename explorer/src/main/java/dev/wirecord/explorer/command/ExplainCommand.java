@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.ByteGrid;
+import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.Failure;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.command.option.BytesOptions;
@@ -38,6 +39,7 @@ import dev.wirecord.explorer.summary.Summarizer;
 import dev.wirecord.explorer.timeline.TimelinePages;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -219,7 +221,7 @@ public final class ExplainCommand implements Callable<Integer> {
             }
         });
         if (output.isJson()) {
-            printJson(given, found, names ? new NamedNumbers(registry)::in : UnaryOperator.identity());
+            printJson(registry, given, found, names ? new NamedNumbers(registry)::in : UnaryOperator.identity());
         } else {
             String form = given.form().isEmpty() ? "" : ", from " + given.form();
             for (Recognition one : found) {
@@ -287,7 +289,8 @@ public final class ExplainCommand implements Callable<Integer> {
         out.println();
     }
 
-    private void printJson(GivenBytes given, List<Recognition> found, UnaryOperator<MessageTree> numbers) {
+    private void printJson(
+            CodecRegistry registry, GivenBytes given, List<Recognition> found, UnaryOperator<MessageTree> numbers) {
         ArrayNode messages = JsonNodeFactory.instance.arrayNode();
         for (Recognition one : found) {
             ObjectNode json = messages.addObject();
@@ -298,6 +301,11 @@ public final class ExplainCommand implements Callable<Integer> {
             if (one.tree() != null) {
                 json.setAll(TreeJson.of(numbers.apply(one.tree())));
                 json.put("bytes", hex(one.tree()));
+            } else if (one.isGuess()) {
+                // An event without its schema has no tree, but scripts check why the input is not a valid frame.
+                MessageTree asFrame = new Explainer(registry).request(ByteBuffer.wrap(given.bytes()));
+                json.setAll(TreeJson.of(asFrame).retain("size", "sound", "failures"));
+                json.put("bytes", hex(asFrame));
             }
         }
         ObjectNode all = JsonNodeFactory.instance.objectNode();

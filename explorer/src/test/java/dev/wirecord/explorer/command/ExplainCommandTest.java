@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SmallestMessage;
+import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,14 +17,18 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.HeartbeatRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -417,5 +422,22 @@ class ExplainCommandTest {
         assertEquals(
                 "The input contains no Kafka requests.\n",
                 Run.withInput(Arrays.copyOf(capture, 24), "explain").expect(1).err());
+    }
+
+    @Test
+    void theAdviceForABatchInHexListsItsRecords(@TempDir Path directory) throws IOException {
+        SimpleRecord record = new SimpleRecord(1000L, "ten lamps".getBytes(StandardCharsets.UTF_8));
+        byte[] batch = Utils.toArray(
+                MemoryRecords.withRecords(42L, Compression.NONE, record).buffer());
+        Path hex =
+                Files.writeString(directory.resolve("batch.hex"), HexFormat.of().formatHex(batch));
+
+        String advice = Run.of("explain", "-f", hex.toString()).expect(1).out();
+        Path raw = Files.write(
+                directory.resolve(
+                        Page.matches("save the raw bytes as (\\S+),", advice).get(0)),
+                batch);
+
+        Shop.assertContains(Run.of("explain", "-f", raw.toString()).expect(0).out(), "ten lamps");
     }
 }

@@ -215,4 +215,15 @@ class RecordValueDetectionTest {
         assertFalse(site.page("Quote.html").orElseThrow().contains("version prefix"));
         assertFalse(site.page("TopicRecord.html").orElseThrow().contains("version prefix"));
     }
+
+    @Test
+    void jsonReportsAValueWithoutASchemaAsInvalid() {
+        JsonNode message = Run.of("explain", "--json", BY_NAME).expect(1).json().at("/messages/0");
+
+        assertEquals(
+                "an event by name without its schema", message.path("takenFor").asText());
+        assertEquals("false", message.path("sound").toString());
+        assertFalse(message.at("/failures/0/reason").asText().isEmpty(), message::toString);
+        assertEquals(BY_NAME.replace(" ", ""), message.path("bytes").asText());
+    }
 }

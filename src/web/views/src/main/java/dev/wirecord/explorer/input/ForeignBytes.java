@@ -25,7 +25,9 @@ public record ForeignBytes(String name, String advice) {
     private static final int BATCH_OVERHEAD = 12;
 
     private static final String HTTP = "GET |POST |PUT |HEAD |OPTIONS |CONNECT |HTTP/1.|PRI * HTTP/2";
-    private static final String LIST_FILE = "\"wirecord explain -f FILE\" lists its contents.";
+    private static final String FROM_HEX = " \"xxd -r -p\" converts plain hex to raw bytes.";
+    private static final String LIST_FILE =
+            "\"wirecord explain -f FILE\" lists its contents if FILE has the raw bytes." + FROM_HEX;
     private static final String PLAIN_LISTENER =
             "The listener uses TLS. Capture the decrypted bytes, or use a listener without TLS.";
 
@@ -150,7 +152,8 @@ public record ForeignBytes(String name, String advice) {
                 ? Optional.of(new ForeignBytes(
                         "record batches without a message around them, as in a log segment",
                         "They are the value of a records field, in a Produce request or a Fetch response."
-                                + " For a log segment, \"wirecord explain -f FILE\" lists the records."))
+                                + " To list the records, save the raw bytes as 00000000000000000000.log,"
+                                + " and run \"wirecord explain -f\" on that file." + FROM_HEX))
                 : Optional.empty();
     }
 

@@ -15,6 +15,9 @@ import java.util.List;
  */
 public record FoundMessages(List<MessageTree> messages, List<String> notes, boolean isCutShort) {
 
+    private static final String RESPONSE_HINT =
+            "If this is a response, select it under Message, and specify its Version.";
+
     /**
      * Finds them.
      *
@@ -49,6 +52,10 @@ public record FoundMessages(List<MessageTree> messages, List<String> notes, bool
 
     /** What may help, without what is said in the words of the command's options. */
     private static List<String> advice(Recognition found) {
-        return found.isGuess() ? found.advice().subList(0, 1) : found.advice();
+        return found.isGuess()
+                ? found.advice().subList(0, 1)
+                : found.advice().stream()
+                        .map(advice -> advice.equals(Recognizer.RESPONSE_HINT) ? RESPONSE_HINT : advice)
+                        .toList();
     }
 }

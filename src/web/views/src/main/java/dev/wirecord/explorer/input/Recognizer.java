@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.input;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.input.detect.ResponseFinder;
@@ -11,6 +12,9 @@ import java.util.Optional;
 
 /** Finds out what bytes are that are no sound frame: nearly one, or something else altogether. */
 public final class Recognizer {
+
+    /** Unidentified bytes are shown as a request, which reads a response's correlation id as the API key and version. */
+    static final String RESPONSE_HINT = "If this is a response, specify it with --response --api NAME --version N.";
 
     private static final int SIZE_PREFIX = Integer.BYTES;
     private static final int LONGEST_TO_TRY = 1 << 20;
@@ -56,8 +60,13 @@ public final class Recognizer {
                     framed,
                     List.of("It is shown with the prefix, which would be " + bytes.length + "."));
         }
-        return new Recognition(
-                "a request frame", request, sizeAdvice(bytes).stream().toList());
+        List<String> advice = new ArrayList<>();
+        sizeAdvice(bytes).ifPresent(advice::add);
+        // A correlation id below 65,536 reads as Produce, so only the header of another API is evidence of a request.
+        if (request.schema() == null || request.schema().apiKey() == ApiKeys.PRODUCE) {
+            advice.add(RESPONSE_HINT);
+        }
+        return new Recognition("a request frame", request, advice);
     }
 
     /** What may help with a frame that is not sound as the response that it was said to be. */

@@ -35,6 +35,22 @@ class MalformedResponseTest {
     private static final String API_VERSIONS = "00000013 0012 0003 01020304 0003617070 00 0261 0262 00";
 
     @ParameterizedTest
+    @ValueSource(strings = {"00000006 00000007 00", "00000005 00000007 00", "00000006 01020304 00", "00000007 0000"})
+    void withoutItsRequestTheHintNamesTheOptionOrTheFormField(String response) {
+        List<String> advice = explain(response).get(0).advice();
+        GivenBytes given = GivenBytes.raw(HexFormat.of().parseHex(response.replace(" ", "")));
+        List<String> notes = FoundMessages.in(given, REGISTRY, (registry, size) -> new Explainer(registry), 1)
+                .notes();
+
+        assertEquals(
+                "If this is a response, specify it with --response --api NAME --version N.",
+                advice.get(advice.size() - 1));
+        assertEquals(
+                "If this is a response, select it under Message, and specify its Version.",
+                notes.get(notes.size() - 1));
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
