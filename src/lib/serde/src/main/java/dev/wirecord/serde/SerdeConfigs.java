@@ -2,6 +2,7 @@ package dev.wirecord.serde;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.DuplicateCodecException;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.logical.Events;
@@ -50,7 +51,14 @@ final class SerdeConfigs {
     /** Finds a codec with the record's class loader, because in a plugin no other one may see it. */
     static <T> MessageCodec<T> codecOf(Class<T> recordType) {
         Objects.requireNonNull(recordType, "recordType must not be null");
-        return CodecRegistry.load(recordType.getClassLoader()).codec(recordType);
+        try {
+            return CodecRegistry.load(recordType.getClassLoader()).codec(recordType);
+        } catch (DuplicateCodecException e) {
+            // The registry's own advice is to build another registry, which a serde does not accept.
+            throw new DuplicateCodecException("cannot look up the codec of " + recordType.getName()
+                    + ". Pass the INSTANCE of its generated codec to of(..) instead of the class, and give the client"
+                    + " that serde, serializer or deserializer. The registry failed to load: " + e.getMessage());
+        }
     }
 
     <T> ByTopic<MessageCodec<T>> codecs() {
