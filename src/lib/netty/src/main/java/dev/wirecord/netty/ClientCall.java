@@ -93,8 +93,7 @@ final class ClientCall {
     }
 
     /** Returns what the client gets, or null while the filters or the broker are at work. */
-    @Nullable
-    Response response() {
+    @Nullable Response response() {
         return response;
     }
 

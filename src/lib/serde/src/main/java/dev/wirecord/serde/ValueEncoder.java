@@ -108,8 +108,7 @@ final class ValueEncoder<T> {
      * Returns an encoder for the value, or null if it has another class. With Spring Boot's devtools, a class exists in
      * two loaders, and the configs may have named the other one.
      */
-    @Nullable
-    ValueEncoder<T> forClassOf(T value) {
+    @Nullable ValueEncoder<T> forClassOf(T value) {
         return recordType().isInstance(value)
                 ? this
                 : reloaded.get(value.getClass()).orElse(null);
