@@ -42,7 +42,7 @@ class ReleasedMissingValuesTest extends ReleasedValuesContract {
         String output = errorsAfterEdit(
                 project,
                 "Reading.java",
-                "String id, Long limit, @KafkaField(defaultValue = \"1\") int factor",
+                "String id,\n        Long limit,\n        @KafkaField(defaultValue = \"1\") int factor",
                 "Long id, long limit, int factor");
 
         assertTrue(output.matches("(?s).*\\[CopyPrimitive] limit [^\n]*reads it as null.*"), output);
