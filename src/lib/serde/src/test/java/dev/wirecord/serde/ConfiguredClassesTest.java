@@ -14,7 +14,6 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
 import org.springframework.kafka.support.serializer.JacksonJsonSerializer;
@@ -29,8 +28,8 @@ class ConfiguredClassesTest {
     private final ClassLoader original = Thread.currentThread().getContextClassLoader();
     private final Map<String, Object> configs = MigrationPageTest.step2Configs();
 
-    @BeforeEach
-    void hideTheApplication() {
+    // Not @BeforeEach, which runs in another thread than a test with a timeout.
+    private static void hideTheApplication() {
         Thread.currentThread().setContextClassLoader(JDK_ONLY);
     }
 
@@ -41,6 +40,7 @@ class ConfiguredClassesTest {
 
     @Test
     void findsRecordsAndTheFallback() {
+        hideTheApplication();
         configs.put("wirecord.value.class", " " + Cart.class.getName() + " ");
         try (WirecordSerde<Cart> serde = new WirecordSerde<>()) {
             serde.configure(configs, false);
@@ -58,6 +58,7 @@ class ConfiguredClassesTest {
 
     @Test
     void aDryRunFindsItsDelegatesAndTheyFindTheirClasses() {
+        hideTheApplication();
         configs.put("wirecord.value.dry.run.serializer", JacksonJsonSerializer.class.getName());
         configs.put("wirecord.value.dry.run.deserializer", JacksonJsonDeserializer.class.getName());
         try (DryRunSerializer<Cart> dryRun = new DryRunSerializer<>()) {
@@ -71,6 +72,7 @@ class ConfiguredClassesTest {
 
     @Test
     void restoresTheContextClassLoaderIfADelegateFails() {
+        hideTheApplication();
         configs.put("spring.json.value.default.type", "shop.Missing");
 
         assertThrows(IllegalStateException.class, () -> new WirecordDeserializer<>().configure(configs, false));
@@ -92,6 +94,7 @@ class ConfiguredClassesTest {
 
     @Test
     void reportsAClassThatNeitherLoaderHas() {
+        hideTheApplication();
         ConfigException error = assertThrows(
                 ConfigException.class,
                 () -> new WirecordSerializer<>().configure(Map.of("wirecord.value.class", "shop.Missing"), false));
