@@ -52,6 +52,8 @@ class ExistingBuildersTest {
                 "",
                 library.compile(
                         ITEM,
+                        // Without any message or struct, the library would get a note.
+                        source("shop.Other", "@KafkaStruct record Other(int id) {}"),
                         source("shop.BillBuilder", "class BillBuilder {}"),
                         source("shop.ItemBuilder", "class ItemBuilder { Item build() { return new Item(1); } }")));
         Workspace workspace = new Workspace(classes).with(library);
