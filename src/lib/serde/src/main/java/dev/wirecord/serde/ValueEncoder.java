@@ -124,22 +124,30 @@ final class ValueEncoder<T> {
             isUncheckedCopy = false;
             UnstoredFields.warnIfCopyDropsFields(codec);
         }
-        return versionChoice == null
-                ? codec.encodeWithVersion(value, fixedVersion)
-                : encodeFrom(value, versionChoice.applyAsInt(value));
-    }
-
-    /** Encodes in the chosen version, or in a higher one if another thread has set a newer field since the choice. */
-    private byte[] encodeFrom(T value, int version) {
+        int version = versionChoice == null ? fixedVersion : versionChoice.applyAsInt(value);
         try {
+            // Called directly: one more call level can push a small codec past the JIT's MaxInlineLevel.
             return codec.encodeWithVersion(value, version);
         } catch (UnsupportedVersionException first) {
+            if (versionChoice == null) {
+                throw first;
+            }
             try {
-                Versions higher = parseRange(versions).intersect(Versions.from(version + 1));
-                return encodeFrom(value, codec.lowestVersionIn(higher).applyAsInt(value));
+                return encodeAbove(value, version);
             } catch (RuntimeException noHigherVersionFits) {
                 throw first;
             }
+        }
+    }
+
+    /** Encodes in a higher version of the range, because another thread may have set a newer field since the choice. */
+    private byte[] encodeAbove(T value, int failedVersion) {
+        Versions higher = parseRange(versions).intersect(Versions.from(failedVersion + 1));
+        int version = codec.lowestVersionIn(higher).applyAsInt(value);
+        try {
+            return codec.encodeWithVersion(value, version);
+        } catch (UnsupportedVersionException changedAgain) {
+            return encodeAbove(value, version);
         }
     }
 }
