@@ -202,8 +202,8 @@ public final class RatioTable {
                 .mapToDouble(round -> ratio(times(side.get(round)), times(other.get(round))))
                 .sorted()
                 .toArray();
-        String range = " (" + number(rounds[0], 2) + "-" + number(rounds[rounds.length - 1], 2) + ")";
-        return number(median(DoubleStream.of(rounds)), 2) + (rounds.length > 1 ? range : "");
+        String range = " (" + formatRatio(rounds[0]) + "-" + formatRatio(rounds[rounds.length - 1]) + ")";
+        return formatRatio(median(DoubleStream.of(rounds))) + (rounds.length > 1 ? range : "");
     }
 
     private static double ratio(double[] times, double[] otherTimes) {
@@ -235,6 +235,11 @@ public final class RatioTable {
             }
         }
         return Double.NaN;
+    }
+
+    /** Formats a ratio with three significant digits, so that the inverse of a small one is as precise. */
+    static String formatRatio(double ratio) {
+        return Double.isNaN(ratio) ? "-" : String.format(Locale.ROOT, "%.3g", ratio);
     }
 
     private static String number(double value, int digits) {
