@@ -28,6 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("broker")
 class OffsetTransactionsAgreeTest {
 
+    /** For an id with which another test has committed offsets, the broker would return INVALID_PRODUCER_EPOCH. */
+    private static final long UNASSIGNED_PRODUCER_ID = Long.MAX_VALUE;
+
     @RegisterExtension
     private static final BothClusters clusters = BothClusters.shared().withCoordinator();
 
@@ -110,7 +113,7 @@ class OffsetTransactionsAgreeTest {
                 seen.addAll(calls.askAll(version -> new TxnOffsetCommitRequestBuilder()
                         .transactionalId("nobody")
                         .groupId(group)
-                        .producerId(17)
+                        .producerId(UNASSIGNED_PRODUCER_ID)
                         .topics(List.of(new TxnOffsetCommitRequest_TxnOffsetCommitRequestTopicBuilder()
                                 .name("no-transaction")
                                 .topicId(id)
