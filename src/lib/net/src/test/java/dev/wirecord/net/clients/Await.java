@@ -24,7 +24,6 @@ public final class Await {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(50);
-    private static final ConfigResource MARKER = new ConfigResource(ConfigResource.Type.TOPIC, "marker");
 
     /** Something that a broker will do. */
     public interface Condition {
@@ -39,8 +38,11 @@ public final class Await {
      * makes one of its own and waits for that; and then another, since a broker shows a change before all of its parts use it.
      */
     public static void changes(Admin admin) throws Exception {
+        // One topic per thread, because concurrent tests on a shared broker would overwrite each other's value.
+        ConfigResource marker = new ConfigResource(
+                ConfigResource.Type.TOPIC, "marker-" + Thread.currentThread().getId());
         try {
-            admin.createTopics(List.of(new NewTopic(MARKER.name(), 1, (short) 1)))
+            admin.createTopics(List.of(new NewTopic(marker.name(), 1, (short) 1)))
                     .all()
                     .get();
         } catch (ExecutionException e) {
@@ -51,17 +53,18 @@ public final class Await {
         for (int change = 0; change < 2; change++) {
             String time = "" + System.currentTimeMillis() + change;
             ConfigEntry option = new ConfigEntry("retention.ms", time);
-            admin.incrementalAlterConfigs(Map.of(MARKER, List.of(new AlterConfigOp(option, AlterConfigOp.OpType.SET))))
+            admin.incrementalAlterConfigs(Map.of(marker, List.of(new AlterConfigOp(option, AlterConfigOp.OpType.SET))))
                     .all()
                     .get();
-            until("the broker's changes", () -> time.equals(markerOption(admin)));
+            until("the broker's changes", () -> time.equals(markerOption(admin, marker)));
         }
     }
 
-    private static String markerOption(Admin admin) throws ExecutionException, InterruptedException {
+    private static String markerOption(Admin admin, ConfigResource marker)
+            throws ExecutionException, InterruptedException {
         try {
             return requireNonNull(
-                            admin.describeConfigs(List.of(MARKER)).all().get().get(MARKER))
+                            admin.describeConfigs(List.of(marker)).all().get().get(marker))
                     .get("retention.ms")
                     .value();
         } catch (ExecutionException e) {
