@@ -136,7 +136,10 @@ class StalledBrokerTest {
                 MockBroker plaintext = startLikeKafka(broker);
                 RawClient client = new RawClient(gateway.address())) {
             negotiate(client);
+            awaitProbe();
             plaintext.on(ApiVersionsRequest.class).answerLater(request -> new CompletableFuture<>());
+            // With the session check stalled, a response proves that the first probe has ended before the restart.
+            plaintext.on(MetadataRequest.class).answerLater(request -> new CompletableFuture<>());
             assertEquals(2, client.add(0, LIST_GROUPS).send().readCorrelationId());
             stop(plaintext);
             assertEquals(List.of(), client.readUntilClosed());
