@@ -163,8 +163,9 @@ class GroupRequestsAgreeTest {
                 .groupId(group)
                 .memberId(member)
                 .protocolType("my type")
-                .sessionTimeoutMs(10_000)
-                .rebalanceTimeoutMs(10_000)
+                // Members send no regular heartbeats, so their sessions must outlast a test.
+                .sessionTimeoutMs(300_000)
+                .rebalanceTimeoutMs(300_000)
                 .protocols(List.of(protocol));
     }
 

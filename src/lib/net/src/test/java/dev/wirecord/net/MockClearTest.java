@@ -183,7 +183,7 @@ class MockClearTest {
     void anOpenTransactionStillTimesOutWhenTheTimeGoesBack() throws Exception {
         kafka.advance(Duration.ofDays(1));
         try (KafkaProducer<String, String> producer =
-                producer(Map.of("transactional.id", "tx", "transaction.timeout.ms", 1000))) {
+                producer(Map.of("transactional.id", "tx", "transaction.timeout.ms", 10_000))) {
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(new ProducerRecord<>("t", "abandoned")).get();

@@ -147,7 +147,7 @@ class MockTransactionsAgreeTest {
                                     "transactional.id",
                                     "slow",
                                     "transaction.timeout.ms",
-                                    1000),
+                                    10_000),
                             new StringSerializer(),
                             new StringSerializer());
                     Admin admin = Admin.create(Map.of("bootstrap.servers", servers))) {

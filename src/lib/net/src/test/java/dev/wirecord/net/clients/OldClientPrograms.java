@@ -106,7 +106,7 @@ public final class OldClientPrograms {
         createTopic(cluster, new NewTopic(topic, 1, (short) 1));
         TopicPartition partition = new TopicPartition(topic, 0);
         try (KafkaProducer<String, String> producer =
-                        producer(cluster, Map.of("transactional.id", topic, "transaction.timeout.ms", 1000));
+                        producer(cluster, Map.of("transactional.id", topic, "transaction.timeout.ms", 10_000));
                 KafkaConsumer<String, String> consumer = consumer(cluster, READ_COMMITTED)) {
             producer.initTransactions();
             producer.beginTransaction();
