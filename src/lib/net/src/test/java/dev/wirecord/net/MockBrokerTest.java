@@ -54,7 +54,8 @@ class MockBrokerTest {
         Map<String, Object> all = new HashMap<>(options);
         all.put("bootstrap.servers", kafka.address());
         all.put("retry.backoff.ms", 10);
-        all.put("reconnect.backoff.ms", 10);
+        // Below the reconnect backoff, or reconnects to a stopped leader can keep postponing the metadata refresh.
+        all.put("retry.backoff.max.ms", 10);
         return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
     }
 
@@ -122,7 +123,7 @@ class MockBrokerTest {
         TopicPartition partition = new TopicPartition("moves", 0);
         List<String> seen = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", kafka.address(), "reconnect.backoff.ms", 10),
+                Map.of("bootstrap.servers", kafka.address(), "retry.backoff.ms", 10, "retry.backoff.max.ms", 10),
                 new StringDeserializer(),
                 new StringDeserializer())) {
             consumer.assign(List.of(partition));

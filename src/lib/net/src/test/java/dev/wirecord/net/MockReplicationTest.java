@@ -352,7 +352,8 @@ class MockReplicationTest {
         Map<String, Object> configs = new HashMap<>(more);
         configs.put("bootstrap.servers", kafka.address());
         configs.put("retry.backoff.ms", 10);
-        configs.put("reconnect.backoff.ms", 10);
+        // Below the reconnect backoff, or reconnects to a stopped leader can keep postponing the metadata refresh.
+        configs.put("retry.backoff.max.ms", 10);
         return configs;
     }
 

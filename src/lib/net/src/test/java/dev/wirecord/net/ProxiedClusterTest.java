@@ -207,7 +207,16 @@ class ProxiedClusterTest {
 
     private KafkaProducer<Integer, Integer> producer() {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", proxy.address(), "acks", "all", "reconnect.backoff.max.ms", 200, "linger.ms", 1);
+                "bootstrap.servers",
+                proxy.address(),
+                "acks",
+                "all",
+                "reconnect.backoff.max.ms",
+                200,
+                "retry.backoff.max.ms",
+                100,
+                "linger.ms",
+                1);
         return new KafkaProducer<>(settings, new IntegerSerializer(), new IntegerSerializer());
     }
 
