@@ -47,10 +47,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -107,22 +109,41 @@ class GracefulCloseTest extends SocketFixture {
     private Socket withUnreadResponse(KafkaServer server, int size) throws IOException, InterruptedException {
         gate.complete(true);
         Socket client = connect(server);
+        int before = written.get();
         client.getOutputStream().write(request(size));
-        await("the response", () -> written.get() == 1);
+        await("the response", () -> written.get() > before);
         return client;
     }
 
     @Test
     @Tag("slow")
     void waitsWhileAClientSends() throws Exception {
+        long deadline = System.nanoTime() + LONG.toNanos();
+        while (!checkCloseWhileSending()) {
+            assertTrue(
+                    System.nanoTime() - deadline < 0, "timed out waiting for a run in which the client did not pause");
+        }
+    }
+
+    /** Returns false if the machine paused the client for nearly a second, after which the server may close. */
+    private boolean checkCloseWhileSending() throws Exception {
         try (KafkaServer server = serve(KafkaServer.service()).start();
                 Socket client = withUnreadResponse(server, 0)) {
+            AtomicLong lastSend = new AtomicLong(System.nanoTime());
+            LongSummaryStatistics pauses = new LongSummaryStatistics();
             Future<Boolean> closed = pool.submit(() -> server.closeGracefully(Duration.ofMillis(1500)));
-            try {
-                await("the close", () -> !trySend(client) || closed.isDone());
-            } finally {
-                assertFalse(closed.get(TIMEOUT_SECONDS, SECONDS));
+            await("the close", () -> {
+                boolean isClosed = !trySend(client) || closed.isDone();
+                long now = System.nanoTime();
+                pauses.accept(now - lastSend.getAndSet(now));
+                return isClosed;
+            });
+            boolean isGraceful = closed.get(TIMEOUT_SECONDS, SECONDS);
+            if (isGraceful && pauses.getMax() > MILLISECONDS.toNanos(900)) {
+                return false;
             }
+            assertFalse(isGraceful);
+            return true;
         }
     }
 
