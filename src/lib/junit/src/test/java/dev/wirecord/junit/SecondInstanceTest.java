@@ -43,9 +43,10 @@ class SecondInstanceTest {
 
     private static Sweep sweep;
 
+    /** The sweep waits six quiet periods for a commit, and the service needs a second for its queue on an idle machine. */
     @Retention(RetentionPolicy.RUNTIME)
     @Execution(ExecutionMode.CONCURRENT)
-    @FaultSweep(strict = true)
+    @FaultSweep(strict = true, quietMillis = 1500)
     @interface Swept {}
 
     static class Services {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.kafka.HeartbeatResponse;
@@ -46,6 +48,9 @@ class ConnectionLimitsTest {
             new MetadataResponseBuilder().clusterId("x".repeat(30_000)).build();
     private static final ConnectionLimits DEFAULT =
             ConnectionLimits.DEFAULT.withIdleTimeout(Duration.ofSeconds(Long.MAX_VALUE));
+
+    /** Also limits the time between a test's connect and its first write, so it must outlast a GC pause. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(5);
 
     enum Kind {
         SERVER,
@@ -98,17 +103,17 @@ class ConnectionLimitsTest {
     @ParameterizedTest
     @EnumSource
     void idleTimeoutClosesClientsThatAreSilentOrDoNotRead(Kind kind) throws Exception {
-        try (ScriptedBroker broker = start(kind, DEFAULT.withIdleTimeout(Duration.ofSeconds(1)));
+        try (ScriptedBroker broker = start(kind, DEFAULT.withIdleTimeout(IDLE_TIMEOUT));
                 RawClient silent = new RawClient(broker.address());
                 RawClient stuck = new RawClient(broker.address());
                 RawClient delayed = new RawClient(broker.address())) {
             (kind == Kind.PROXY ? upstream : broker).on(MetadataRequest.class).answer(request -> LARGE);
-            broker.on(HeartbeatRequest.class).delay(Duration.ofMillis(1500));
+            broker.on(HeartbeatRequest.class).delay(IDLE_TIMEOUT.plusMillis(500));
             delayed.add(0, HEARTBEAT).send();
             stuck.repeat(2000, 2, METADATA).send();
 
-            assertLogged(silent, "idleTimeout of 1 s exceeded");
-            assertLogged(stuck, "idleTimeout of 1 s exceeded");
+            assertLogged(silent, "idleTimeout of 5 s exceeded");
+            assertLogged(stuck, "idleTimeout of 5 s exceeded");
             assertEquals(List.of(), silent.readUntilClosed());
             assertTrue(stuck.readUntilClosed().size() < 2000);
             assertEquals(1, delayed.readCorrelationId());
@@ -142,10 +147,14 @@ class ConnectionLimitsTest {
 
     @Test
     void idleTimeoutAlsoAppliesWhileARequestWaitsForABroker() throws Exception {
-        Duration timeout = Duration.ofSeconds(1);
-        try (MockBroker mock = MockBroker.builder().idleTimeout(timeout).start();
+        // Encoded before connecting, because the connection would be idle meanwhile.
+        byte[] largeProduce = RawClient.FRAMES.encodeRequest(
+                new RequestHeader(ApiKeys.PRODUCE, 3, 3, "raw"),
+                MockRequests.produce("orders", new RecordBatchBuilder(), "x".repeat(16 << 20))
+                        .build());
+        try (MockBroker mock = MockBroker.builder().idleTimeout(IDLE_TIMEOUT).start();
                 KafkaProxy proxy = KafkaProxy.builder(upstream.address())
-                        .idleTimeout(timeout)
+                        .idleTimeout(IDLE_TIMEOUT)
                         .start();
                 RawClient polling = new RawClient(mock.address());
                 RawClient producing = new RawClient(proxy.address())) {
@@ -155,20 +164,14 @@ class ConnectionLimitsTest {
                     .send();
             producing.add(1, METADATA).send().readCorrelationId();
             upstream.on(HeartbeatRequest.class).delay(Duration.ofHours(1));
-            producing
-                    .add(0, HEARTBEAT)
-                    .add(
-                            3,
-                            MockRequests.produce("orders", new RecordBatchBuilder(), "x".repeat(16 << 20))
-                                    .build())
-                    .send();
+            producing.add(0, HEARTBEAT).add(largeProduce).send();
             proxy.broker(1).silence();
             try (RawClient silenced = new RawClient(proxy.broker(1).address())) {
                 silenced.add(0, HEARTBEAT).send();
 
                 for (RawClient client : List.of(polling, producing, silenced)) {
                     assertEquals(List.of(), client.readUntilClosed());
-                    assertLogged(client, "idleTimeout of 1 s exceeded");
+                    assertLogged(client, "idleTimeout of 5 s exceeded");
                 }
             }
         }

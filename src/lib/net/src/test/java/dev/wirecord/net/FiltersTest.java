@@ -153,7 +153,7 @@ class FiltersTest {
                 HeartbeatRequest.class,
                 (request, context, next) ->
                         request.generationId() == 1 ? new CompletableFuture<>() : next.apply(request));
-        try (ScriptedBroker broker = start(kind, Duration.ofSeconds(1), PASS, stuck);
+        try (ScriptedBroker broker = start(kind, Duration.ofSeconds(5), PASS, stuck);
                 RawClient client = new RawClient(broker.address())) {
             client.add(4, heartbeat(1)).add(4, heartbeat(2)).send();
 

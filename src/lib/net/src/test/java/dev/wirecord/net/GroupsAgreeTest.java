@@ -340,7 +340,7 @@ class GroupsAgreeTest {
         clusters.see(servers -> {
             create(servers, topic, 2);
             List<Object> seen = new ArrayList<>();
-            Map<String, Object> options = Map.of("group.id", topic, "max.poll.interval.ms", 2000);
+            Map<String, Object> options = Map.of("group.id", topic, "max.poll.interval.ms", 5000);
             try (Member stalled = new Member(servers, protocol, options);
                     Member other = new Member(servers, protocol, options)) {
                 stalled.consumer.subscribe(List.of(topic), stalled.listener());

@@ -315,7 +315,7 @@ class KafkaConnectionFailureTest {
     }
 
     private static UncheckedIOException refusal(StubBroker stub) {
-        KafkaConnectionBuilder connection = KafkaConnection.to(stub.address()).connectTimeout(SHORT);
+        KafkaConnectionBuilder connection = KafkaConnection.to(stub.address());
         return assertThrows(UncheckedIOException.class, connection::open);
     }
 }

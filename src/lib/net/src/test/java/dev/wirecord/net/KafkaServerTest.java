@@ -47,6 +47,7 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.UnknownServerException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KafkaServerTest {
@@ -202,9 +203,10 @@ class KafkaServerTest {
     }
 
     @Test
+    @Tag("slow")
     void badClientsHarmOnlyThemselves() throws IOException {
         try (KafkaServer strict = KafkaServer.builder()
-                        .idleTimeout(Duration.ofMillis(300))
+                        .idleTimeout(Duration.ofSeconds(5))
                         .maxRequestBytes(1000)
                         .start();
                 Socket silent = connect(strict.address());

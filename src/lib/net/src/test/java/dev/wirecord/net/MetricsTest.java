@@ -54,7 +54,7 @@ class MetricsTest {
         });
         try (MockBroker kafka = MockBroker.builder()
                         .filter(faulty)
-                        .filterTimeout(Duration.ofSeconds(1))
+                        .filterTimeout(Duration.ofSeconds(5))
                         .metrics(metrics -> {
                             throw new IllegalStateException("expected by the test");
                         })

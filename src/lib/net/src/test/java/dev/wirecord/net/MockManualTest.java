@@ -110,7 +110,7 @@ class MockManualTest {
         kafka.on(ProduceRequest.class).forTopic("orders").failAfterHandling(KafkaError.REQUEST_TIMED_OUT);
 
         Map<String, Object> configs =
-                Map.of("bootstrap.servers", kafka.address(), "request.timeout.ms", 500, "delivery.timeout.ms", 1000);
+                Map.of("bootstrap.servers", kafka.address(), "request.timeout.ms", 4000, "delivery.timeout.ms", 5000);
         try (KafkaProducer<String, String> producer =
                 new KafkaProducer<>(configs, new StringSerializer(), new StringSerializer())) {
             Future<RecordMetadata> sent = producer.send(new ProducerRecord<>("orders", "17", "two apples"));

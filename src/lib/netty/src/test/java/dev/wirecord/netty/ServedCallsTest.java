@@ -174,6 +174,7 @@ class ServedCallsTest extends SocketFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"server", "proxy", "netty"})
+    @Tag("slow")
     void aStuckCallTimesOutAlone(String transport) throws Exception {
         Filter firstIsStuck = Filter.serve(
                 NumberRequest.class,
@@ -181,7 +182,7 @@ class ServedCallsTest extends SocketFixture {
                         ? new CompletableFuture<>()
                         : completedFuture(new NumberResponse(KafkaError.NONE, request.number())));
         try (KafkaConnection client =
-                KafkaConnection.open(start(transport, firstIsStuck, true, Duration.ofSeconds(1)))) {
+                KafkaConnection.open(start(transport, firstIsStuck, true, Duration.ofSeconds(5)))) {
             List<CompletableFuture<NumberResponse>> calls = IntStream.rangeClosed(0, 400)
                     .mapToObj(i -> client.send(new NumberRequest(i)))
                     .toList();

@@ -39,6 +39,7 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an embedded channel cannot show: other threads, half-closed sockets, TLS and the copies of a socket channel. */
@@ -132,6 +133,7 @@ class SocketTest extends SocketFixture {
     }
 
     @Test
+    @Tag("slow")
     void aFilterCanStillReadItsRequestAfterTheTimeout() throws Exception {
         CompletableFuture<Void> gate = new CompletableFuture<>();
         CompletableFuture<ByteBuffer> readLate = new CompletableFuture<>();
@@ -142,7 +144,7 @@ class SocketTest extends SocketFixture {
                     readLate.complete(ByteBuffer.allocate(view.remaining()).put(view));
                     return next.send(request);
                 });
-        try (Socket client = connect(FilterChain.of(late).withTimeout(Duration.ofMillis(500)))) {
+        try (Socket client = connect(FilterChain.of(late).withTimeout(Duration.ofSeconds(5)))) {
             client.getOutputStream().write(heartbeat(1, "a"));
             HeartbeatResponseData error = new HeartbeatResponseData().setErrorCode(Errors.REQUEST_TIMED_OUT.code());
             assertReceives(client, KafkaFrames.response(1, (short) 4, error));

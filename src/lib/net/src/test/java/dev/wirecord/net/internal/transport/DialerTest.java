@@ -43,7 +43,7 @@ class DialerTest {
     void skipsAnAddressThatHangsInConnect() throws Exception {
         ServerSocket working = listen();
         List<InetSocketAddress> addresses = List.of(withFullBacklog(), refusing(), address(working));
-        dialer(3000).tryAll(addresses, (transport, attempt) -> attempts.add(transport));
+        dialer(WAIT_MS).tryAll(addresses, (transport, attempt) -> attempts.add(transport));
         attempts.get(0).out().write(7);
         assertEquals(7, firstByte(working));
     }
@@ -52,7 +52,7 @@ class DialerTest {
     @Tag("slow")
     void skipsAnAddressThatHangsInTheTlsHandshake() throws Exception {
         ServerSocket second = listen();
-        Dialer dialer = new Dialer(BROKER, SSLContext.getDefault(), Deadline.in(Duration.ofSeconds(3)));
+        Dialer dialer = new Dialer(BROKER, SSLContext.getDefault(), Deadline.in(Duration.ofMillis(WAIT_MS)));
         List<InetSocketAddress> addresses = List.of(address(listen()), refusing(), address(second));
         assertThrows(SocketTimeoutException.class, () -> dialer.tryAll(addresses, (transport, attempt) -> transport));
         int handshakeRecord = 22;
