@@ -34,6 +34,10 @@ class LockWorkflowTest {
     /** The first script, which builds a second time in {@code compare} mode. */
     private static final String FIRST_CI = Repository.read("src/it/api/released/check-lock.sh");
 
+    /** The third script, which uses {@code strict} mode and requires receipts. */
+    private static final String STRICT_CI =
+            "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-strict.sh");
+
     private record Result(int status, String output) {}
 
     @TempDir
@@ -81,7 +85,7 @@ class LockWorkflowTest {
         assertPasses("mvn compile && git commit -qam version && git update-ref refs/remotes/origin/main HEAD");
         assertPasses("git revert --no-edit HEAD");
 
-        assertFailsUntilOverridden("A locked version or message is gone.");
+        assertFailsUntilOverridden(CI, "A locked version or message is gone.");
     }
 
     @Test
@@ -89,7 +93,7 @@ class LockWorkflowTest {
         Files.writeString(project.resolve("Order.java"), "class Order {}");
         assertPasses(": > wire.lock && git commit -qam 'Revert the event'");
 
-        assertFailsUntilOverridden("A locked version or message is gone.");
+        assertFailsUntilOverridden(CI, "A locked version or message is gone.");
     }
 
     @Test
@@ -97,16 +101,16 @@ class LockWorkflowTest {
         Files.writeString(project.resolve("Order.java"), "class Order {}");
         assertPasses("git rm -q wire.lock && git commit -qam 'Revert the event and its lock'");
 
-        assertFailsUntilOverridden("wire.lock was deleted or moved.");
+        assertFailsUntilOverridden(CI, "wire.lock was deleted or moved.");
     }
 
-    private void assertFailsUntilOverridden(String message) throws Exception {
-        Result result = run(CI);
+    private void assertFailsUntilOverridden(String script, String message) throws Exception {
+        Result result = run(script);
         assertNotEquals(0, result.status);
         assertTrue(result.output.contains(message), result.output);
 
         assertPasses("git commit -q --allow-empty -m Override -m 'Wire-Lock-Override: never deployed'");
-        assertPasses(CI);
+        assertPasses(script);
     }
 
     @Test
@@ -167,6 +171,34 @@ class LockWorkflowTest {
         assertEquals(
                 new Result(1, "The wire lock cannot be compared in a shallow clone. Fetch the whole history.\n"),
                 shallow);
+    }
+
+    @Test
+    void withTheStrictScriptARevertedFieldFailsWithoutTheTrailer() throws Exception {
+        assertFailsUntilOverridden(STRICT_CI, "[LockBaseChanged]");
+        assertEquals("", run("git status --porcelain").output);
+    }
+
+    @Test
+    void withTheStrictScriptARevertedEventNamesTheTrailer() throws Exception {
+        Files.writeString(project.resolve("Order.java"), "class Order {}");
+        Files.writeString(project.resolve("wire.overrides"), "Order: this script does not read the file\n");
+        assertPasses(": > wire.lock && git add . && git commit -qm 'Revert the event'");
+
+        assertFailsUntilOverridden(STRICT_CI, "add the line `Wire-Lock-Override: <reason>` to a commit message");
+    }
+
+    @Test
+    void withTheStrictScriptARemovedFieldAndAnotherCollectionPass() throws Exception {
+        String event = "@dev.wirecord.annotation.KafkaEvent(byName = true) record Order(%s) {}";
+        Files.writeString(project.resolve("Order.java"), event.formatted("java.util.Set<String> tags, String note"));
+        assertPasses("rm wire.lock && mvn compile && git commit -qam new && git update-ref refs/remotes/origin/main HEAD");
+        Files.writeString(project.resolve("Order.java"), event.formatted("java.util.List<String> tags, String note"));
+        assertPasses("rm wire.lock && mvn compile");
+        Files.writeString(project.resolve("Order.java"), event.formatted("java.util.List<String> tags"));
+        assertPasses("mvn compile && git commit -qam edit");
+
+        assertEquals(new Result(0, "Checked wire.lock.\n"), run(STRICT_CI));
     }
 
     private void write(String components, String members) throws IOException {
