@@ -38,9 +38,15 @@ final class LeakCheck implements AfterEachCallback, AfterAllCallback {
     }
 
     @Override
-    public void afterEach(ExtensionContext context) throws Exception {
-        // The detector only sees unreachable buffers, and the test instance may still refer to channels.
+    public void afterEach(ExtensionContext context) {
+        // @AutoClose reads the fields after all callbacks of this extension, but before JUnit closes the store.
         Object test = context.getRequiredTestInstance();
+        AutoCloseable cleanup = () -> clearFields(test);
+        context.getStore(ExtensionContext.Namespace.create(LeakCheck.class)).put("cleanup", cleanup);
+    }
+
+    private static void clearFields(Object test) throws IllegalAccessException {
+        // The detector only sees unreachable buffers, and the test instance may still refer to channels.
         for (Class<?> type = test.getClass(); type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
