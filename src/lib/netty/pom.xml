@@ -84,6 +84,13 @@
               <!-- The default build skips this, so -Prest runs all tests here, and not only the slow ones. -->
               <skip>${test.rest.skip}</skip>
               <groups>any() | none()</groups>
+              <excludes>
+                <!-- These open no Netty channel. -->
+                <exclude>ProductionServiceTest</exclude>
+                <exclude>ServiceIsolationTest</exclude>
+                <!-- Surefire's default, which any other exclusion replaces. -->
+                <exclude>**/*$*</exclude>
+              </excludes>
               <reportNameSuffix>older-netty</reportNameSuffix>
               <classpathDependencyExcludes>
                 <exclude>io.netty:*</exclude>

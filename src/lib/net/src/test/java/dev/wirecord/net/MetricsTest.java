@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MetricsTest {
@@ -46,6 +47,7 @@ class MetricsTest {
     }
 
     @Test
+    @Tag("slow")
     void everyRequestIsReportedOnceWithItsOutcome() throws Exception {
         Filter faulty = Filter.of(HeartbeatRequest.class, (request, context, next) -> switch (request.groupId()) {
             case "stuck" -> new CompletableFuture<>();

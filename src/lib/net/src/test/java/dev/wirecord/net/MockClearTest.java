@@ -38,6 +38,7 @@ import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -180,6 +181,7 @@ class MockClearTest {
     }
 
     @Test
+    @Tag("slow")
     void anOpenTransactionStillTimesOutWhenTheTimeGoesBack() throws Exception {
         kafka.advance(Duration.ofDays(1));
         try (KafkaProducer<String, String> producer =

@@ -37,6 +37,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Typical tests on the mock, and the manual's table of its APIs. */
@@ -106,6 +107,7 @@ class MockManualTest {
     }
 
     @Test
+    @Tag("slow")
     void aRecordThatFailedIsThereAllTheSame() {
         kafka.on(ProduceRequest.class).forTopic("orders").failAfterHandling(KafkaError.REQUEST_TIMED_OUT);
 
