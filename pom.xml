@@ -537,6 +537,8 @@
             <!-- Tests see the class path a user has; the module path is what the src/it projects are for. -->
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Injected faults log stack traces, which look like failures. They go to target/surefire-reports/CLASS-output.txt. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <!-- Most tests keep one core busy, or wait for a broker. -->
             <forkCount>2</forkCount>
             <argLine>${test.jvm}</argLine>
