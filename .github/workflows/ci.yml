@@ -31,3 +31,8 @@ jobs:
         run: |
           "$CONDA/bin/conda" create --quiet --yes --prefix "$RUNNER_TEMP/jdtls" --no-deps --override-channels --channel conda-forge jdtls=1.57.0
       - run: OTHER_JDK="$JAVA_HOME_25_X64" JDTLS_HOME="$RUNNER_TEMP/jdtls/libexec/jdtls" .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports
+          path: /tmp/wirecord-reports.*
