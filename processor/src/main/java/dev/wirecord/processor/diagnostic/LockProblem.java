@@ -20,7 +20,7 @@ public enum LockProblem implements ProblemType {
     LOCK_VERSIONS_REMOVED(
             "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
-            "%s is locked, but no @KafkaMessage or @KafkaEvent record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, or delete it to retire the message. The type header of stored records has the old name, so a renamed event needs `name = \"%s\"` in its annotation, unless it sets a name already."),
+            "%s is locked, but no @KafkaMessage or @KafkaEvent record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, move it to the wire lock of the module that now has the record, or delete it to retire the message. The type header of stored records has the old name, so a renamed event needs `name = \"%s\"` in its annotation, unless it sets a name already."),
     LOCK_FIELD_GONE("\"%s\" was removed, but %s locked. %s. %s."),
     LOCK_FIELD_NEW("%s is new, but %s locked without it. %s. %s."),
     LOCK_FIELD_MOVED(
@@ -50,10 +50,14 @@ public enum LockProblem implements ProblemType {
     LOCK_JAVA_TYPE(
             "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`. %s."),
     LOCK_BASE_CHANGED(
-            "%s has %s in %s, but the wire lock now has %s, probably after a revert. Restore the lock from that file, and run a clean build. The lock then remembers what was deployed, or shows how to make the edit."),
+            "%s has %s in the base lock, but the wire lock now has %s, probably after a revert. Restore the lock with `git checkout <base commit> -- %s` in its directory, and run a clean build. The lock then remembers what was deployed, or shows how to make the edit."),
+    LOCK_BASE_REMOVED(
+            "%s was removed, so stored values are now read without it. If it was moved or has a new type, keep it, and derive the new field from it."),
+    LOCK_BASE_JAVA_TYPE(
+            "%s is \"%s\" in the base lock, but is now \"%s\", and another adapter, collection or precision can change stored values. Restore its Java type and its line in the wire lock."),
     LOCK_BASE_UNLOCKED(
             Kind.NOTE,
-            "%s has versions %s in %s, but the wire lock now has %s. If this is a revert or a rename and not a deliberate removal, restore its block: a later edit could give the same versions another layout."),
+            "%s has versions %s in the base lock, but the wire lock now has %s. If this is a revert or a rename and not a deliberate removal, restore its block: a later edit could give the same versions another layout."),
     LOCK_COPY_CORRECTED(
             Kind.NOTE,
             "%s is checked against its original, so the wire lock accepts the change of %s. Values that this copy itself has written with the earlier declaration may be unreadable."),
@@ -62,7 +66,7 @@ public enum LockProblem implements ProblemType {
             "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and %s."),
     LOCK_FIELD_REMOVED(
             Kind.NOTE,
-            "%s was removed from %s, so released programs read it as missing from new values. Its name stays reserved for its type. If it was renamed, restore it. Do the same if the event is a key: new keys would have other bytes, and would miss their partition and their state in Kafka Streams or Flink."),
+            "%s was removed from %s, so stored values are now read without it, also if it was moved to another record or field. Released programs read it as missing from new values, and its name stays reserved for its type. If it was renamed or moved, restore it. Do the same if the event is a key: new keys would have other bytes, and would miss their partition and their state in Kafka Streams or Flink."),
     LOCK_FIELD_RESTORED(
             Kind.NOTE,
             "%s has the name of a removed field, and reads the values that were stored in it. If it means something else, give it a new name."),

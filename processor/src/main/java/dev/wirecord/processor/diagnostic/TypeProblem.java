@@ -52,6 +52,9 @@ public enum TypeProblem implements ProblemType {
     EVENT_WITHOUT_FALLBACK(
             Kind.NOTE,
             "%s has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown %s` to it."),
+    TAGGED_FIELDS_REMOVED(
+            Kind.NOTE,
+            "%s was locked with TaggedFields, but no longer has it, so rewriting a value drops the fields that only other releases have. Restore `TaggedFields unknown` or, if that loss is intended, write `@SuppressWarnings(\"wirecord\")` on %s."),
     EVENT_WITHOUT_LOCK(
             Kind.NOTE,
             "The events of this compilation have no wire lock, so an edit can make stored values unreadable without a compile error. Pass `-Awirecord.lock=<file>`, and commit the file."),

@@ -1,40 +1,41 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
-import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
-import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * Compares a block with the same block of an earlier lock. Any number of builds may lie between them, and each has checked
- * its own edit, so this checks only that the lock has not forgotten anything, as it does after a revert.
+ * its own edit, so this checks that the lock has not forgotten anything, as it does after a revert. With {@link Overrides},
+ * it also finds the edits that a build accepts although they can lose stored data.
  */
 final class BaseCheck {
 
-    private final String base;
-    private final SourceAnchor anchor;
-    private final Diagnostics diagnostics;
+    private final String lock;
     private final LockedMessage before;
     private final LockedMessage now;
+    private final boolean usesOverrides;
+    private final Set<BaseDifference> differences = new LinkedHashSet<>();
 
-    /** Creates a check; {@code base} is the name of the earlier lock. */
-    BaseCheck(String base, LockedMessage before, LockedMessage now, SourceAnchor anchor, Diagnostics diagnostics) {
-        this.base = base;
+    /** Creates a check; {@code lock} is the file name of the current lock. */
+    BaseCheck(String lock, LockedMessage before, LockedMessage now, boolean usesOverrides) {
+        this.lock = lock;
         this.before = before;
         this.now = now;
-        this.anchor = anchor;
-        this.diagnostics = diagnostics;
+        this.usesOverrides = usesOverrides;
     }
 
-    void check() {
+    /** Returns the differences in the versions that both blocks have. */
+    Set<BaseDifference> differences() {
         Versions common = before.versions().intersect(now.versions());
         if (common.isNone()) {
-            return;
+            return differences;
         }
         boolean hasSameApi = before.api().equals(now.api())
                 || (before.differsInAnnotation(now) && before.isByName() == now.isByName());
@@ -44,11 +45,14 @@ final class BaseCheck {
                     now.record(),
                     before.api() + ", flexible " + before.flexible(),
                     now.api() + ", flexible " + now.flexible());
-            return;
+            if (!usesOverrides || before.isByName() != now.isByName()) {
+                return differences;
+            }
         }
         for (int version = common.lowest(); version <= common.highest(); version++) {
-            compare(before.fields(), now.fields(), new Place(now.record(), version, common, false));
+            compare(before.fields(), now.fields(), new Place(now.record(), version, common, false, true));
         }
+        return differences;
     }
 
     /**
@@ -56,14 +60,23 @@ final class BaseCheck {
      *
      * @param versions all compared versions in which it exists
      * @param isOmittable whether its default can be read in place of a value
+     * @param isLive whether no field that contains it is now removed or retired
      */
-    private record Place(String path, int version, Versions versions, boolean isOmittable) {}
+    private record Place(String path, int version, Versions versions, boolean isOmittable, boolean isLive) {
+        String pathOf(LockedField field) {
+            return path + "." + field.name();
+        }
+    }
 
     private void compare(List<LockedField> earlier, List<LockedField> later, Place place) {
         List<LockedField> positional = positional(earlier, place.version());
         List<LockedField> others = positional(later, place.version());
         if (!hasSameOrder(names(positional), names(others))) {
             report(place.path(), "untagged " + names(positional), "untagged " + names(others));
+            // The override of a struct must not hide the differences of its fields.
+            if (usesOverrides) {
+                positional.forEach(field -> field.findIn(others).ifPresent(other -> compare(field, other, place)));
+            }
         } else {
             for (int i = 0; i < positional.size(); i++) {
                 compare(positional.get(i), others.get(i), place);
@@ -76,8 +89,7 @@ final class BaseCheck {
                                 each.tag() == field.tag() && each.tagged().contains(place.version()))
                         .findFirst()
                         .ifPresentOrElse(
-                                other -> compare(field, other, place),
-                                () -> report(place.path(), quoted(field), "no such tag"));
+                                other -> compare(field, other, place), () -> report(place, field, "no such tag"));
             }
         }
     }
@@ -99,11 +111,16 @@ final class BaseCheck {
                 && isCompact(field, version) == isCompact(other, version)
                 && (!usesDefault || field.defaultText().equals(other.defaultText()))
                 && keepsMeaning(field.meaning(), other.meaning());
+        String path = place.pathOf(field);
         if (!isSame) {
-            report(place.path(), quoted(field), quoted(other));
-            return;
+            report(place, field, quoted(other));
+            boolean hasComparableMembers = !other.fields().isEmpty() && keepsMeaning(field.meaning(), other.meaning());
+            if (!usesOverrides || !hasComparableMembers) {
+                return;
+            }
+        } else if (usesOverrides && place.isLive()) {
+            checkLoss(field, other, path);
         }
-        String path = place.path() + "." + field.name();
         lostConstant(field.meaning(), other.meaning())
                 .ifPresent(constant -> report(path, constant, "no such constant"));
         compare(
@@ -113,7 +130,22 @@ final class BaseCheck {
                         path,
                         version,
                         place.versions().intersect(field.versions()),
-                        usesDefault && !field.isEmptyByDefault()));
+                        usesDefault && !field.isEmptyByDefault(),
+                        place.isLive() && other.isLive()));
+    }
+
+    /** Checks a field whose layout is the same, but whose stored values may no longer be read as they were. */
+    private void checkLoss(LockedField field, LockedField other, String path) {
+        if (field.isLive() && other.facts().has(Trait.REMOVED)) {
+            add(path, LockProblem.LOCK_BASE_REMOVED, path);
+        } else if (other.isLive() && !field.facts().convertsLike(other.facts().inFormat(before.format()))) {
+            add(
+                    path,
+                    LockProblem.LOCK_BASE_JAVA_TYPE,
+                    path,
+                    LockText.line(field, /* hasFacts= */ true),
+                    LockText.line(other, /* hasFacts= */ true));
+        }
     }
 
     private boolean isCompact(LockedField field, int version) {
@@ -163,6 +195,14 @@ final class BaseCheck {
     }
 
     private void report(String path, String earlier, String later) {
-        diagnostics.report(anchor, LockProblem.LOCK_BASE_CHANGED, path, earlier, base, later);
+        add(path, LockProblem.LOCK_BASE_CHANGED, path, earlier, later, lock);
+    }
+
+    private void report(Place place, LockedField field, String later) {
+        add(place.pathOf(field), LockProblem.LOCK_BASE_CHANGED, place.path(), quoted(field), later, lock);
+    }
+
+    private void add(String name, LockProblem problem, Object... facts) {
+        differences.add(new BaseDifference(name, problem, List.of(facts)));
     }
 }

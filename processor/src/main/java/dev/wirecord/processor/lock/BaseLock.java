@@ -5,32 +5,41 @@ import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.schema.Versions;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The earlier lock that {@code wirecord.lock.base} names. */
 final class BaseLock {
 
+    /** The advice for the CI scripts of earlier releases, which do not read {@code wire.overrides}. */
     private static final String OVERRIDE_ADVICE =
             "If it is deliberate, add the line `Wire-Lock-Override: <reason>` to a commit message.";
 
     private final String file;
+    private final String lockName;
     private final boolean isStrict;
     private final Diagnostics diagnostics;
     private final Map<String, LockedMessage> blocks;
+    private final @Nullable Overrides overrides;
 
-    BaseLock(String file, boolean isStrict, SourceAnchor anchor, Diagnostics diagnostics) {
+    /** Reads the base; {@code lock} is the path of the current lock. */
+    BaseLock(String file, String lock, boolean isStrict, SourceAnchor anchor, Diagnostics diagnostics) {
         this.file = file;
+        this.lockName = new File(lock).getName();
         this.isStrict = isStrict;
         this.diagnostics = diagnostics;
         this.blocks = new TreeMap<>(LockFile.read(file, anchor, diagnostics).blocks());
+        this.overrides = isStrict ? Overrides.read(file + ".overrides", anchor, diagnostics) : null;
         if (isMissing(file)) {
             diagnostics.report(anchor, LockProblem.LOCK_MISSING, file);
         }
@@ -49,57 +58,79 @@ final class BaseLock {
      * Compares the block of a message with the earlier one.
      *
      * @param records the records that the lock has now
-     * @param corrections applies the corrections of a copy to a block
+     * @param corrections applies the corrections of a copy to a block; null if the message is not a copy
      */
     void check(
             MessageModel message,
             LockedMessage now,
             Set<String> records,
-            UnaryOperator<LockedMessage> corrections,
+            @Nullable UnaryOperator<LockedMessage> corrections,
             SourceAnchor anchor) {
         Optional.ofNullable(blocks.get(now.record()))
-                .or(() -> renamed(message, records))
+                // A renamed class keeps its old name in its annotation. Earlier scripts require an override for that.
+                .or(() -> overrides == null
+                        ? Optional.empty()
+                        : renamed(message, message.schema().name(), records))
+                .or(() -> renamed(message, message.body().className().simpleName(), records))
                 .ifPresent(before -> {
                     blocks.remove(before.record());
                     if (!before.versions().isNone() && !now.versions().contains(before.versions())) {
                         reportUnlocked(anchor, now.record(), before.versions(), now.versions());
                     }
-                    new BaseCheck(name(), corrections.apply(before), now, anchor, diagnostics).check();
+                    LockedMessage corrected = corrections == null ? before : corrections.apply(before);
+                    BaseCheck check = new BaseCheck(lockName, corrected, now, overrides != null);
+                    for (BaseDifference difference : check.differences()) {
+                        // A copy declares only the fields that it needs.
+                        if (corrections == null || difference.problem() != LockProblem.LOCK_BASE_REMOVED) {
+                            report(difference, anchor);
+                        }
+                    }
                 });
     }
 
-    /** Returns the block that no longer has a record and has the message's key or, without a key, its simple name. */
-    private Optional<LockedMessage> renamed(MessageModel message, Set<String> records) {
-        String simpleName = "." + message.body().className().simpleName();
+    /** Returns the block that no longer has a record and has the message's key or, without a key, this simple name. */
+    private Optional<LockedMessage> renamed(MessageModel message, String simpleName, Set<String> records) {
         return blocks.values().stream()
                 .filter(block -> !records.contains(block.record()))
                 .filter(block -> message.schema().type().hasApiKey()
                         ? block.hasKeyOf(message)
-                        : ("." + block.record()).endsWith(simpleName))
+                        : ("." + block.record()).endsWith("." + simpleName))
                 .findFirst();
     }
 
-    /** Reports each earlier block that the lock no longer has. */
-    void reportDeleted(Set<String> records, SourceAnchor anchor) {
+    /** Reports each earlier block that the lock no longer has, and all differences that lack an override. */
+    void finish(Set<String> records, SourceAnchor anchor) {
         blocks.values().stream()
                 .filter(block -> !records.contains(block.record()))
                 .forEach(block -> reportUnlocked(anchor, block.record(), block.versions(), Versions.NONE));
-    }
-
-    private void reportUnlocked(SourceAnchor anchor, String record, Versions before, Versions now) {
-        Object[] facts = {record, before, name(), now};
-        if (isStrict) {
-            diagnostics.reportAsError(anchor, LockProblem.LOCK_BASE_UNLOCKED, OVERRIDE_ADVICE, facts);
-        } else {
-            diagnostics.report(anchor, LockProblem.LOCK_BASE_UNLOCKED, facts);
+        if (overrides != null) {
+            overrides.reportMissing(diagnostics);
         }
     }
 
-    /** Writes the empty file by which a CI script tells a passed check from one that never ran. */
+    private void reportUnlocked(SourceAnchor anchor, String record, Versions before, Versions now) {
+        report(new BaseDifference(record, LockProblem.LOCK_BASE_UNLOCKED, List.of(record, before, now)), anchor);
+    }
+
+    private void report(BaseDifference difference, SourceAnchor anchor) {
+        Object[] facts = difference.facts().toArray();
+        if (overrides != null) {
+            overrides.require(difference, anchor);
+        } else if (isStrict && difference.problem() == LockProblem.LOCK_BASE_UNLOCKED) {
+            diagnostics.reportAsError(anchor, difference.problem(), OVERRIDE_ADVICE, facts);
+        } else {
+            diagnostics.report(anchor, difference.problem(), facts);
+        }
+    }
+
+    /**
+     * Writes the file by which a CI script tells a passed check from one that never ran. It is empty unless the overrides
+     * were read, so the script also detects a processor that ignores them.
+     */
     void writeReceipt(SourceAnchor anchor) {
         String receipt = file + ".checked";
         try {
-            Files.writeString(Path.of(receipt), "");
+            Files.writeString(Path.of(receipt), overrides == null ? "" : "overrides\n");
         } catch (IOException e) {
             diagnostics.report(
                     anchor,
@@ -108,9 +139,5 @@ final class BaseLock {
                     "written",
                     e.getClass().getSimpleName());
         }
-    }
-
-    private String name() {
-        return String.valueOf(Path.of(file).getFileName());
     }
 }

@@ -58,13 +58,13 @@ final class CopyCorrections {
         }
         boolean hasConfirmedAddition = now.stream()
                 .anyMatch(field -> find(field, original).isPresent()
-                        && field.findIn(locked).filter(CopyCorrections::isLive).isEmpty());
+                        && field.findIn(locked).filter(LockedField::isLive).isEmpty());
         List<LockedField> corrected = new ArrayList<>();
         for (LockedField field : locked) {
             Optional<LockedField> declared = field.findIn(all);
             Optional<FieldSchema> confirmed = declared.flatMap(each -> find(each, original));
             Optional<LockedField> inLockedVersions = field.findIn(now);
-            if (declared.isEmpty() && hasConfirmedAddition && isLive(field)) {
+            if (declared.isEmpty() && hasConfirmedAddition && field.isLive()) {
                 // Otherwise it would count as renamed to the added field.
                 paths.add(path + field.name());
                 corrected.add(field.withRemoved(true));
@@ -111,17 +111,11 @@ final class CopyCorrections {
                 && one.meaning().kind() == other.meaning().kind()
                 && one.meaning().codes().equals(other.meaning().codes())
                 && one.meaning().names().equals(other.meaning().names())
-                && one.facts().kind() == other.facts().kind()
-                && one.facts().container() == other.facts().container()
-                && one.facts().adapters().equals(other.facts().adapters())
+                && one.facts().convertsLike(other.facts())
                 && members.size() == others.size()
                 && IntStream.range(0, members.size())
                         .allMatch(
                                 i -> members.get(i).name().equals(others.get(i).name()));
-    }
-
-    private static boolean isLive(LockedField field) {
-        return !field.facts().has(Trait.REMOVED) && !field.facts().retired();
     }
 
     private static List<LockedField> untagged(List<LockedField> fields) {

@@ -77,6 +77,11 @@ record JavaFacts(
         return new JavaFacts(retired, container, kind, adapters, keepsTags, other.traits, other.wrappers);
     }
 
+    /** Returns whether both have the same adapters, collection and precision. */
+    boolean convertsLike(JavaFacts other) {
+        return kind == other.kind && container == other.container && adapters.equals(other.adapters);
+    }
+
     boolean has(Trait trait) {
         return traits.contains(trait);
     }

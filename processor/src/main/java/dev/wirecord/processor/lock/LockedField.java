@@ -73,6 +73,11 @@ record LockedField(
                 : versions;
     }
 
+    /** Returns whether the field is neither removed nor retired. */
+    boolean isLive() {
+        return !facts.has(Trait.REMOVED) && !facts.retired();
+    }
+
     boolean hasTag() {
         return tag != FieldSchema.NO_TAG;
     }

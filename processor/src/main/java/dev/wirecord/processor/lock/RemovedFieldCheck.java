@@ -23,10 +23,7 @@ final class RemovedFieldCheck {
      * @param now all fields of the struct, in its order
      */
     List<LockedField> check(List<LockedField> gone, List<LockedField> now) {
-        List<LockedField> fresh = gone.stream()
-                .filter(field ->
-                        !field.facts().has(Trait.REMOVED) && !field.facts().retired())
-                .toList();
+        List<LockedField> fresh = gone.stream().filter(LockedField::isLive).toList();
         List<LockedField> unreported = new ArrayList<>(fresh);
         for (FieldPair pair : owner.pairs()) {
             boolean isNew = pair.locked() == null || pair.locked().facts().has(Trait.REMOVED);

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import javax.lang.model.element.Element;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +62,7 @@ public final class WireLock {
         // A lock that was never committed has no base in CI either, and checkUpToDate reports the actual cause.
         boolean isUncommitted = isStrict && BaseLock.isMissing(file) && BaseLock.isMissing(baseFile);
         if (!isUncommitted) {
-            base = new BaseLock(baseFile, isStrict, anchor, diagnostics);
+            base = new BaseLock(baseFile, file, isStrict, anchor, diagnostics);
         }
     }
 
@@ -148,7 +149,7 @@ public final class WireLock {
                     message,
                     updated.getOrDefault(record, LockedLayouts.clipped(declared, Versions.NONE)),
                     updated.keySet(),
-                    block -> original == null ? block : new CopyCorrections(block, declared, original).block(),
+                    original == null ? null : block -> new CopyCorrections(block, declared, original).block(),
                     declaration.body().anchor());
         }
         if (lastDraft != null) {
@@ -162,6 +163,18 @@ public final class WireLock {
         } else if (lastDraft != null && lastDraft.versions().highest() <= highest) {
             // A draft that was only withdrawn stays, because its version number will be used again.
             drafts.remove(record);
+        }
+    }
+
+    /**
+     * Prints a note for each type of an added event that no longer keeps unknown tags.
+     *
+     * @param isCompiled tests whether an element has its source in this compilation
+     */
+    public void noteRemovedTaggedFields(MessageDeclaration declaration, Predicate<Element> isCompiled) {
+        LockedMessage block = updated.get(declaration.body().className().canonicalName());
+        if (block != null && block.isEvent() && declaration.copyOf().isEmpty()) {
+            new TaggedFieldsCheck(declaration.body(), isCompiled, diagnostics).check(block);
         }
     }
 
@@ -195,7 +208,7 @@ public final class WireLock {
                         name(),
                         record.substring(record.lastIndexOf('.') + 1)));
         if (base != null && diagnostics.isClean()) {
-            base.reportDeleted(updated.keySet(), anchor);
+            base.finish(updated.keySet(), anchor);
         }
         return diagnostics;
     }

@@ -103,6 +103,7 @@ public final class LockSession {
                     .isPresent();
             messages.forEach(message -> found.followKey(message.model(), keepsBlock));
             addStableVersions(found, messages, earlier);
+            messages.forEach(message -> found.noteRemovedTaggedFields(message.declaration(), compiled::hasPartOf));
             found.noteMoved(record ->
                     output.isElsewhere(record, compiled) && message(record).isPresent());
         } else if (!output.isOfTests()) {

@@ -1,0 +1,175 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.support.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Strict mode with the file of overrides that the CI script writes. */
+@Tag("slow")
+class OverridesTest extends CopyFixture {
+
+    private static JavaFileObject source(String declaration) {
+        return file(
+                "shop.Order",
+                declaration
+                        .replace("EVENT", "@KafkaEvent(byName = true) record")
+                        .replace(
+                                "ADAPTER",
+                                "{ static long toWire(Date d) { return 0; } static Date fromWire(long n) { return null; } }"));
+    }
+
+    private void build(JavaFileObject source) throws IOException {
+        String log = consumer("-proc:only").compile(source);
+        assertFalse(log.contains("error:"), log);
+    }
+
+    private void release(JavaFileObject source) throws IOException {
+        build(source);
+        Files.copy(lock(), folder.resolve("base"));
+    }
+
+    private Workspace mode(String mode) throws IOException {
+        return consumer("-proc:only", "-Awirecord.lock.mode=" + mode, "-Awirecord.lock.base=" + folder.resolve("base"));
+    }
+
+    /** Returns the names whose lines a build with these overrides asks for. */
+    private List<String> missing(JavaFileObject source, List<String> overrides) throws IOException {
+        Path receipt = folder.resolve("base.checked");
+        Files.deleteIfExists(receipt);
+        Files.write(folder.resolve("base.overrides"), overrides);
+        String log = mode("strict").compile(source);
+        List<String> names = Page.matches("([\\w.]+): <reason>", log).stream()
+                .distinct()
+                .sorted()
+                .toList();
+        assertEquals(!names.isEmpty(), log.contains("error:"), log);
+        assertEquals(names.isEmpty(), Files.exists(receipt) && Files.size(receipt) > 0, log);
+        return names;
+    }
+
+    /** Checks that the build asks for these names in the package {@code shop}, and that each waives only itself. */
+    private void assertNeeds(String names, JavaFileObject source) throws IOException {
+        List<String> all = Page.matches("(\\S+)", names).stream()
+                .map(name -> "shop." + name)
+                .toList();
+        for (int count = 0; count <= all.size(); count++) {
+            assertEquals(all.subList(count, all.size()), missing(source, all.subList(0, count)));
+        }
+    }
+
+    @Test
+    @Tag("core")
+    void movedFieldsFailOnlyInStrictModeWithOverrides() throws IOException {
+        release(source("EVENT Order(String street, String city) {}"));
+        JavaFileObject moved = source("EVENT Order(Address address) {} record Address(String street, String city) {}");
+        build(moved);
+        assertEquals(List.of(), diagnostics(mode("strict").compile(moved)));
+        assertEquals(0, Files.size(folder.resolve("base.checked")));
+
+        assertNeeds("Order.City Order.Street", moved);
+        assertEquals(List.of("shop.Order.City", "shop.Order.Street"), missing(moved, List.of("shop.Order")));
+        for (String mode : List.of("update", "check", "compare")) {
+            assertEquals(List.of(), diagnostics(mode(mode).compile(moved)));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            EVENT Order(int qty) {} | EVENT Order(Long quantity) {} | Order.Qty
+            EVENT Order(int a, String b) {} | EVENT Order(String b, Integer a, Long c) {} | ''
+            EVENT Order(String a) {} | EVENT Order() { @KafkaRetired record R(String a) {} } | ''
+            EVENT Order() { @KafkaRetired record R(String a) {} } | EVENT Order() {} | ''
+            EVENT Order(L l) {} record L(String a) {} | EVENT Order() {} | Order.L
+            EVENT Order(L l) {} record L(String a) {} | EVENT Order() { @KafkaRetired record R(L l) {} } record L() {} | ''
+            EVENT Order(List<L> l) {} EVENT Refund(L l) {} record L(String a) {} | EVENT Order(List<L> l) {} EVENT Refund(L l) {} record L() {} | Order.L.A Refund.L.A
+            EVENT Order(Map<String, L> m) {} record L(String a) {} | EVENT Order(Map<String, L> m) {} record L() {} | Order.M.Value.A
+            EVENT Order(P p) {} sealed interface P { record Card(String a) implements P {} } | EVENT Order(P p) {} sealed interface P { record Card() implements P {} } | Order.P.Card.A
+            """)
+    void anAcceptedEditNeedsALineForEachLostField(String released, String edited, String names) throws IOException {
+        release(source(released));
+        build(source(edited));
+
+        assertNeeds(names, source(edited));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            EVENT Order(String a, Long b) {} | EVENT Order(Long a) {} | Order.A Order.B
+            EVENT Order(Double a) {} | EVENT Order(Float a) {} | Order.A.Value
+            EVENT Order(List<String> a) {} | EVENT Order(Set<String> a) {} | Order.A
+            EVENT Order(@KafkaField(adapter = A.class) Date d) {} class A ADAPTER | EVENT Order(@KafkaField(adapter = B.class) Date d) {} class B ADAPTER | Order.D.Value
+            EVENT Order(S s) {} enum S { A, B } | EVENT Order(S s) {} enum S { A } | Order.S
+            EVENT Order(String a) {} EVENT Refund() {} | EVENT Order() {} | Order.A Refund
+            @KafkaEvent(versions = "1-2") record Order(int a) {} | @KafkaEvent record Order(long a) {} | Order Order.A
+            @KafkaEvent record Order(int a, int b) {} | @KafkaEvent record Order(long a) {} | Order Order.A
+            @KafkaEvent record Order(L l) {} record L(int a) {} | @KafkaEvent record Order(@KafkaField(nullable = "none") L l) {} record L(long a) {} | Order.L Order.L.A
+            EVENT Order(String a) {} | EVENT Purchase(String a) {} | Order
+            EVENT Order(String a) {} | @KafkaEvent(byName = true, name = "Order") record Purchase(String a) {} | ''
+            EVENT Order(String a) {} | @KafkaEvent(byName = true, name = "Order") record Purchase() {} | Purchase.A
+            @KafkaEvent(byName = true) sealed interface Order { record A() implements Order {} } | @KafkaEvent(byName = true, name = "Order") sealed interface Purchase { record A() implements Purchase {} } | ''
+            """)
+    void aRegeneratedLockNeedsALineForEachDifference(String released, String edited, String names) throws IOException {
+        release(source(released));
+        Files.delete(lock());
+        build(source(edited));
+
+        assertNeeds(names, source(edited));
+    }
+
+    @Test
+    void aFieldThatTheBaseHasAsRemovedNeedsNoLine() throws IOException {
+        build(source("EVENT Order(String a) {}"));
+        release(source("EVENT Order() {}"));
+
+        assertNeeds("", source("EVENT Order() {}"));
+    }
+
+    @Test
+    void aCopyMayDropAFieldAndCorrectAType() throws IOException {
+        produce("record Event(String a, Set<String> b) {}");
+        release(view("record View(String a, Set<String> b) {}"));
+        build(view("record View(List<String> b) {}"));
+
+        assertNeeds("", view("record View(List<String> b) {}"));
+    }
+
+    @Test
+    void aBaseOfFormat1HasNoJavaTypesToCompare() throws IOException {
+        JavaFileObject order =
+                source("@KafkaMessage(type = MessageType.DATA, versions = \"0\") record Order(Set<String> a) {}");
+        build(order);
+        Files.writeString(folder.resolve("base"), "shop.Order: data, versions 0, flexible none\n  A []string 0+\n");
+
+        assertNeeds("", order);
+    }
+
+    @Test
+    void oneBuildShowsMoreLinesThanTheCompilerShowsErrors() throws IOException {
+        String fields = IntStream.range(0, 110).mapToObj(i -> "String f" + i).collect(Collectors.joining(", "));
+        release(source("EVENT Order(" + fields + ") {}"));
+        build(source("EVENT Order() {}"));
+
+        assertEquals(110, missing(source("EVENT Order() {}"), List.of()).size());
+    }
+
+    @Test
+    void reportsOverridesThatCannotBeRead() throws IOException {
+        release(source("EVENT Order() {}"));
+        Files.createDirectory(folder.resolve("base.overrides"));
+
+        assertRejected("base.overrides cannot be read", mode("strict"), source("EVENT Order() {}"));
+    }
+}
