@@ -5,28 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.Repository;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the CI scripts of earlier releases. A function that calls javac replaces Maven, which is too slow to start. */
+/** Runs the CI scripts of earlier releases. */
 @Tag("slow")
-class LockWorkflowTest {
-
-    private static final String MAVEN = """
-            mvn() (
-                mode=update base=wire.lock
-                for argument; do case $argument in -Dlock.mode=*) mode=${argument#*=} ;; -Dlock.base=*) base=${argument#*=} ;; esac; done
-                "$JAVAC" -J-XX:TieredStopAtLevel=1 -proc:only -processorpath "$CLASSPATH" -d "$(mktemp -d "$OUTPUT/XXXXXX")" \\
-                    -Awirecord.lock=wire.lock -Awirecord.lock.mode="$mode" -Awirecord.lock.base="$base" Order.java
-            )
-            """;
+class LockWorkflowTest extends LockScriptFixture {
 
     /** The second script, which passes {@code lock.base} in {@code check} mode and searches the log for a note. */
     private static final String CI = "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-base.sh");
@@ -37,14 +24,6 @@ class LockWorkflowTest {
     /** The third script, which uses {@code strict} mode and requires receipts. */
     private static final String STRICT_CI =
             "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-strict.sh");
-
-    private record Result(int status, String output) {}
-
-    @TempDir
-    private Path project;
-
-    @TempDir
-    private Path output;
 
     /** Deploys a tagged field, and then reverts its commit on a branch. */
     @BeforeEach
@@ -59,8 +38,8 @@ class LockWorkflowTest {
     @Test
     void aRevertFailsUntilTheLockHasItsFieldAgain() throws Exception {
         Result reverted = run(CI);
-        assertNotEquals(0, reverted.status);
-        assertTrue(reverted.output.contains("[LockBaseChanged]"), reverted.output);
+        assertNotEquals(0, reverted.status());
+        assertTrue(reverted.output().contains("[LockBaseChanged]"), reverted.output());
 
         write("String id", "@KafkaRetired record Retired(@KafkaField(tag = 0) String coupon) {}");
         assertPasses("git checkout -q origin/main -- wire.lock && mvn compile && git commit -qam retire");
@@ -106,8 +85,8 @@ class LockWorkflowTest {
 
     private void assertFailsUntilOverridden(String script, String message) throws Exception {
         Result result = run(script);
-        assertNotEquals(0, result.status);
-        assertTrue(result.output.contains(message), result.output);
+        assertNotEquals(0, result.status());
+        assertTrue(result.output().contains(message), result.output());
 
         assertPasses("git commit -q --allow-empty -m Override -m 'Wire-Lock-Override: never deployed'");
         assertPasses(script);
@@ -118,7 +97,8 @@ class LockWorkflowTest {
         assertPasses("git reset -q --hard origin/main");
         assertPasses(CI);
 
-        assertNotEquals(0, run("git update-ref -d refs/remotes/origin/main\n" + CI).status);
+        assertNotEquals(
+                0, run("git update-ref -d refs/remotes/origin/main\n" + CI).status());
     }
 
     @Test
@@ -126,15 +106,18 @@ class LockWorkflowTest {
         Result reverted = run(FIRST_CI);
 
         String retired = "@KafkaRetired record Retired(@KafkaField(tag = 0) String coupon) {}";
-        assertNotEquals(0, reverted.status);
-        assertTrue(reverted.output.contains("[LockFieldGone]") && reverted.output.contains(retired), reverted.output);
+        assertNotEquals(0, reverted.status());
+        assertTrue(
+                reverted.output().contains("[LockFieldGone]")
+                        && reverted.output().contains(retired),
+                reverted.output());
 
-        assertTrue(reverted.output.contains("add 'Wire-Lock-Override: <reason>'"), reverted.output);
+        assertTrue(reverted.output().contains("add 'Wire-Lock-Override: <reason>'"), reverted.output());
 
         write("String id", retired);
         assertPasses("mvn compile && git commit -qam retire");
         assertPasses(FIRST_CI);
-        assertEquals("", run("git status --porcelain").output);
+        assertEquals("", run("git status --porcelain").output());
     }
 
     @Test
@@ -147,11 +130,11 @@ class LockWorkflowTest {
     @Test
     void withTheFirstScriptARevertThatIsPushedToMainFails() throws Exception {
         assertPasses("git update-ref refs/remotes/origin/main HEAD");
-        assertTrue(run(FIRST_CI).output.contains("[LockFieldGone]"));
+        assertTrue(run(FIRST_CI).output().contains("[LockFieldGone]"));
 
         assertPasses("git commit -q --allow-empty -m later && git update-ref refs/remotes/origin/main HEAD");
         assertTrue(
-                run("BEFORE_PUSH=$(git rev-parse HEAD~2)\n" + FIRST_CI).output.contains("[LockFieldGone]"));
+                run("BEFORE_PUSH=$(git rev-parse HEAD~2)\n" + FIRST_CI).output().contains("[LockFieldGone]"));
     }
 
     @Test
@@ -176,7 +159,7 @@ class LockWorkflowTest {
     @Test
     void withTheStrictScriptARevertedFieldFailsWithoutTheTrailer() throws Exception {
         assertFailsUntilOverridden(STRICT_CI, "[LockBaseChanged]");
-        assertEquals("", run("git status --porcelain").output);
+        assertEquals("", run("git status --porcelain").output());
     }
 
     @Test
@@ -192,53 +175,13 @@ class LockWorkflowTest {
     void withTheStrictScriptARemovedFieldAndAnotherCollectionPass() throws Exception {
         String event = "@dev.wirecord.annotation.KafkaEvent(byName = true) record Order(%s) {}";
         Files.writeString(project.resolve("Order.java"), event.formatted("java.util.Set<String> tags, String note"));
-        assertPasses("rm wire.lock && mvn compile && git commit -qam new && git update-ref refs/remotes/origin/main HEAD");
+        assertPasses(
+                "rm wire.lock && mvn compile && git commit -qam new && git update-ref refs/remotes/origin/main HEAD");
         Files.writeString(project.resolve("Order.java"), event.formatted("java.util.List<String> tags, String note"));
         assertPasses("rm wire.lock && mvn compile");
         Files.writeString(project.resolve("Order.java"), event.formatted("java.util.List<String> tags"));
         assertPasses("mvn compile && git commit -qam edit");
 
         assertEquals(new Result(0, "Checked wire.lock.\n"), run(STRICT_CI));
-    }
-
-    private void write(String components, String members) throws IOException {
-        Files.writeString(
-                project.resolve("Order.java"),
-                "import dev.wirecord.annotation.*; @KafkaEvent record Order(" + components + ") { " + members + " }");
-    }
-
-    private void assertPasses(String script) throws Exception {
-        Result result = run(script);
-        assertEquals(0, result.status, result.output);
-    }
-
-    private Result run(String script) throws Exception {
-        Path log = output.resolve("log.txt");
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", MAVEN + script)
-                .directory(project.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile());
-        // A hook that runs the tests would otherwise point Git to its own repository.
-        shell.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
-        shell.environment()
-                .putAll(Map.of(
-                        "JAVAC",
-                                Path.of(System.getProperty("java.home"), "bin", "javac")
-                                        .toString(),
-                        "CLASSPATH", System.getProperty("java.class.path"),
-                        "OUTPUT", output.toString(),
-                        "TMPDIR", output.toString(),
-                        "GIT_CONFIG_GLOBAL", "/dev/null",
-                        "GIT_AUTHOR_NAME", "Test",
-                        "GIT_AUTHOR_EMAIL", "test@example.com",
-                        "GIT_COMMITTER_NAME", "Test",
-                        "GIT_COMMITTER_EMAIL", "test@example.com"));
-        Process process = shell.start();
-        try {
-            assertTrue(process.waitFor(2, TimeUnit.MINUTES), script + " timed out");
-        } finally {
-            process.destroyForcibly();
-        }
-        return new Result(process.exitValue(), Files.readString(log));
     }
 }

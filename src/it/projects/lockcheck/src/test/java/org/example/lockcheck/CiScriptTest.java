@@ -1,10 +1,12 @@
 package org.example.lockcheck;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.Page;
+import dev.wirecord.support.Repository;
 import java.nio.file.Path;
 import java.util.List;
 import org.example.lockcheck.Shop.Result;
@@ -13,13 +15,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs chapter 3's script. Each test starts on a branch of main, whose last commit has added the field {@code coupon}. */
+/** Runs the CI script. Each test starts on a branch of main, whose last commit has added the field {@code coupon}. */
 class CiScriptTest {
 
-    private static final Page SECTION = Page.read("guide/03-change-an-api.md").section("Use the lock in a team");
+    private static final String SCRIPT = Repository.read("src/site/ci/check-lock.sh");
     private static final String PULL_REQUEST = "BASE=origin/main";
     private static final String PUSH = "BASE=$(git rev-parse main)";
-    private static final String OVERRIDE = "Wire-Lock-Override: never deployed";
 
     @TempDir
     private static Path directory;
@@ -43,12 +44,50 @@ class CiScriptTest {
     }
 
     @Test
-    void aRevertedFieldFailsUntilItIsOverridden() throws Exception {
+    void aRevertedFieldFailsUntilItIsOverriddenAndTheOverrideSurvivesASquashMerge() throws Exception {
         shop.succeed("git revert --no-edit HEAD");
         assertFails(PULL_REQUEST, "[LockBaseChanged]");
 
-        commit(OVERRIDE);
+        Page chapter = Page.read("guide/03-change-an-api.md").section("Use the lock in a team");
+        override(chapter.blocks("properties").get(0));
         assertPasses(PULL_REQUEST);
+
+        shop.succeed("git checkout -q --detach main && git merge -q --squash work");
+        commit("Only a title");
+        assertPasses(PUSH);
+    }
+
+    @Test
+    void anOverrideDoesNotCoverAnUnrelatedBreak() throws Exception {
+        shop.succeed("git revert --no-edit HEAD && git rm -qr api/src/main/java/pay && : > api/wire.lock");
+        override("shop.Order.Coupon: never deployed");
+
+        String output = assertFails(PULL_REQUEST, "`pay.PayRequest: <reason>`");
+        assertFalse(output.contains("shop.Order"), output);
+    }
+
+    @Test
+    void movedFieldsFailUntilThePrintedLinesAreAdded() throws Exception {
+        shop.write("events/src/main/java/shop/Sale.java", "package shop; record Sale(String id, String coupon) {}");
+        shop.writeOrder("shop", "Sale sale");
+        shop.succeed("mvn compile -pl events");
+        commit("Move both fields");
+        String output =
+                assertFails(PULL_REQUEST, "[LockBaseRemoved] shop.Order.Id", "[LockBaseRemoved] shop.Order.Coupon");
+
+        override(String.join("\n", Page.matches("(?m)^( *shop\\S+: <reason>)$", output)));
+        assertPasses(PULL_REQUEST);
+    }
+
+    @Test
+    void aRenamedModuleKeepsItsBase() throws Exception {
+        shop.succeed("git mv events orders");
+        shop.replace("pom.xml", "<module>events", "<module>orders");
+        commit("Rename the module");
+        assertChecks(PULL_REQUEST, List.of("api/wire.lock", "orders/wire.lock"));
+
+        shop.succeed("git revert --no-edit main");
+        assertFails(PULL_REQUEST, "`shop.Order.Coupon: <reason>`");
     }
 
     @Test
@@ -62,21 +101,20 @@ class CiScriptTest {
 
     @Test
     void aForcedPushDoesNotReuseTheOverrideOfARewrittenCommit() throws Exception {
-        shop.write("notes.txt", "text");
-        commit(OVERRIDE);
+        override("the shop/api/wire.lock: an earlier deletion");
         String before = shop.succeed("git rev-parse HEAD").strip();
         shop.succeed("git reset -q --hard main && git rm -q api/wire.lock");
         commit("Delete a lock");
         shop.succeed("git cherry-pick " + before);
 
-        assertFails("BASE=" + before, "To delete or move a lock");
+        assertFails("BASE=" + before, "A lock was deleted");
     }
 
     @Test
     void aMissingBaseFails() throws Exception {
-        commit(OVERRIDE);
+        commit("Unrelated");
         assertFails("BASE=" + "1".repeat(40), "is not in this clone");
-        assertFails("BASE=", "is not in this clone");
+        assertFails("BASE=", "Set BASE");
         assertFails("unset BASE", "BASE");
 
         shop.succeed("git clone -q --depth 1 --no-single-branch \"file://$PWD/..\" ../../shallow");
@@ -103,10 +141,10 @@ class CiScriptTest {
                 </execution></executions>
                 """));
         shop.replace("api/src/main/java/pay/PayRequest.java", "int cents", "long cents");
-        commit(OVERRIDE);
+        override("pay.PayRequest.Cents: never deployed");
 
         assertFails(
-                "touch api/wire.lock.base.checked; " + PUSH,
+                "echo overrides > api/wire.lock.base.checked; " + PUSH,
                 "BUILD SUCCESS",
                 "No compilation checked all of api/wire.lock");
     }
@@ -127,10 +165,11 @@ class CiScriptTest {
         shop.succeed("git rm -q events/wire.lock");
         commit("Before the lock");
         String base = "BASE=" + shop.succeed("git rev-parse HEAD");
+        commit("Unrelated");
         assertFails(base, "[LockOutOfDate]", "wire.lock does not exist");
 
         shop.write("events/wire.lock", lock);
-        assertFails(base, "Commit these locks first.");
+        assertFails(base, "Commit these files first");
 
         commit("Add the lock");
         assertPasses(base);
@@ -145,7 +184,7 @@ class CiScriptTest {
         assertFails(PULL_REQUEST, "[LockOutOfDate]");
 
         shop.write("events/wire.lock", updated);
-        assertFails(PULL_REQUEST, "Commit these locks first.");
+        assertFails(PULL_REQUEST, "Commit these files first");
     }
 
     @Test
@@ -156,9 +195,9 @@ class CiScriptTest {
 
         shop.write("events/wire.lock", "");
         commit("Delete its block");
-        assertFails(PULL_REQUEST, "[LockBaseUnlocked]", "Wire-Lock-Override: <reason>");
+        assertFails(PULL_REQUEST, "[LockBaseUnlocked]", "`shop.Order: <reason>`");
 
-        commit(OVERRIDE);
+        override("shop.Order: never deployed");
         assertPasses(PULL_REQUEST);
     }
 
@@ -166,18 +205,18 @@ class CiScriptTest {
     void aDeletedLockFailsUntilItIsOverridden() throws Exception {
         shop.succeed("git rm -qr events/src/main/java/shop events/wire.lock");
         commit("Delete Order and its lock");
-        assertFails(PULL_REQUEST, "events/wire.lock", "To delete or move a lock");
+        assertFails(PULL_REQUEST, "events/wire.lock", "A lock was deleted");
 
-        commit(OVERRIDE);
+        override("the shop/events/wire.lock: never deployed");
         assertChecks(PULL_REQUEST, List.of("api/wire.lock"));
     }
 
     @Test
     void movingTheProjectDoesNotMakeItsLocksNew() throws Exception {
-        shop.succeed("mkdir ../store && git mv pom.xml events api ../store");
+        shop.succeed("git revert --no-edit HEAD && mkdir ../store && git mv .gitignore pom.xml events api ../store");
         commit("Move the project");
 
-        assertFails("cd ../store; " + PULL_REQUEST, "To delete or move a lock");
+        assertFails("cd ../store; " + PULL_REQUEST, "[LockBaseChanged]");
     }
 
     @Test
@@ -187,9 +226,16 @@ class CiScriptTest {
         commit("Add an example and another project");
         assertFails(PULL_REQUEST, "No compilation checked all of examples/first steps/wire.lock");
 
-        String arguments =
-                Page.matches("`sh check-lock.sh (.+?)`", SECTION.text()).get(0);
+        String arguments = Page.matches(
+                        "`sh check-lock.sh (.+?)`",
+                        Page.read("reference/lock.md").text())
+                .get(0);
         assertPasses("set -- " + arguments + "; " + PULL_REQUEST);
+    }
+
+    private static void override(String lines) throws Exception {
+        shop.write("wire.overrides", lines + "\n");
+        commit("Override");
     }
 
     private static void commit(String message) throws Exception {
@@ -206,17 +252,18 @@ class CiScriptTest {
         assertEquals(locks, Page.matches("Checked (.+)\\.", result.output()));
     }
 
-    private static void assertFails(String setup, String... messages) throws Exception {
+    private static String assertFails(String setup, String... messages) throws Exception {
         Result result = runScript(setup);
         assertNotEquals(0, result.status(), result.output());
         for (String message : messages) {
             assertTrue(result.output().contains(message), result.output());
         }
+        return result.output();
     }
 
     private static Result runScript(String setup) throws Exception {
         String before = shop.succeed("git status --porcelain");
-        Result result = shop.run(setup + "\n" + SECTION.blocks("sh").get(0));
+        Result result = shop.run(setup + "\n" + SCRIPT);
         assertEquals(before, shop.succeed("git status --porcelain"), "the script must leave no files behind");
         return result;
     }
