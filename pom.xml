@@ -641,7 +641,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- CONTRIBUTING.md lists what this leaves out. -->
+      <!-- src/site/design/building.md lists what this leaves out. -->
       <id>quick</id>
       <properties>
         <other.modules>src/lib/bom</other.modules>

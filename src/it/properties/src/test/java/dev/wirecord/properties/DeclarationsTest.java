@@ -25,7 +25,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every valid declaration compiles without a warning, and its values survive the generated code in every version. */
+/**
+ * Every valid declaration compiles without a warning, and its values survive the generated code in every version.
+ *
+ * <p>Generates random messages and events with awkward names, and round-trips random values in binary and JSON. It also
+ * prints events as random class hierarchies, which must have the schemas and bytes of their records, and as events by
+ * name, which must have the bytes of their tags and boxes. {@code EvolutionTest} edits both too.
+ *
+ * <p>It takes {@code -Dproperties.seconds} and {@code -Dproperties.seed}; a failure prints the seed and the source. Add
+ * a new Java type to {@code Scalar} or {@code JavaType}, and to {@code Meanings} and {@code Leaves}.
+ */
 @Tag("slow")
 class DeclarationsTest {
 

@@ -18,8 +18,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every edit that the wire lock accepts is safe to deploy: a value arrives with its meaning or fails with a documented
- * error, and with a version range an unchanged value keeps its bytes. The tools that have only a generation's schema write
- * the bytes of its serde.
+ * error, and with a version range an unchanged value keeps its bytes. The tools that have only a generation's schema
+ * write the bytes of its serde.
+ *
+ * <p>Applies random edits to locked declarations, compiles each generation separately, and passes values between the
+ * generations, also through a program that rewrites them. The result must match a model that identifies fields by name:
+ * {@code ExpectedWrite} and {@code ExpectedRead} allow only the losses and errors that the manual lists, and a changed
+ * meaning only after its note. The tools are {@code SchemaJson}, Connect and {@code decode | encode}.
+ *
+ * <p>A second test edits two branches, and merges their sources and locks. {@code CheckedCopies} makes copies with
+ * changed types and names: each one that {@code copyOf} accepts must read the right values.
+ *
+ * <p>A seed is one batch of about 300 edits; a failure prints it with each generation's source and edit. After a change
+ * to the lock, add its edit to {@code Edit}, and run this test with {@code -Dproperties.seconds=600}.
  */
 @Tag("slow")
 class EvolutionTest {

@@ -28,8 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * After any {@link Slip}, and without any jar, a build either gives every message a working codec, or fails with an error
- * outside generated code.
+ * After any {@link Slip}, and without any jar, a build either gives every message a working codec, or fails with an
+ * error outside generated code.
+ *
+ * <p>This holds under javac and ecj, and the error must not be {@code InternalError}.
  */
 @Tag("slow")
 class UnfinishedCodeTest {

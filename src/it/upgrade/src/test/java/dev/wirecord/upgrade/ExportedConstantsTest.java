@@ -21,7 +21,7 @@ class ExportedConstantsTest {
 
         ManualWork.assertNone(
                 FILE,
-                "run ApiTest with -Dapi.update=true, as CONTRIBUTING.md shows, to add these constants",
+                "run ApiTest with -Dapi.update=true, as src/site/design/building.md shows, to add these constants",
                 Stream.of(ApiKeys.class, KafkaError.class)
                         .flatMap(type -> Stream.of(type.getFields()))
                         .map(Field::getName)

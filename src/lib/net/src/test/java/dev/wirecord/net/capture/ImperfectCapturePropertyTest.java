@@ -33,8 +33,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Packetizes the traffic of kafka-clients, and then drops, duplicates, reorders, splits and truncates the packets. Exchanges whose
- * bytes are all in the capture must keep their pairing and latency, and no exchange may be invented or mispaired.
+ * Packetizes the traffic of kafka-clients, and then drops, duplicates, reorders, splits and truncates the packets.
+ * Exchanges whose bytes are all in the capture must keep their pairing and latency, and no exchange may be invented or
+ * mispaired.
+ *
+ * <p>It uses a checked-in recording, so that it is deterministic. {@code -Dcapture.live=true} uses fresh traffic,
+ * {@code -Dcapture.update=true} replaces the recording, and {@code -Dcapture.rounds=N} sets the number of seeds.
  */
 @Tag("slow")
 class ImperfectCapturePropertyTest {
