@@ -16,13 +16,15 @@ import java.lang.annotation.Target;
  *   <li>{@code Instant} and {@code Duration} keep their nanoseconds.
  * </ul>
  *
- * <p>Serializers need no version for an event. Use {@link #byName} for the values of a topic. Without it, fields are
- * identified by position, and a field that is added to a released event needs a tag:
+ * <p>Serializers need no version for an event. Use {@link #byName} for the values of a topic, from the first release:
+ * a topic cannot switch later.
  *
  * <pre>{@code
- * @KafkaEvent
- * record Order(Long id, String source, int count, @KafkaField(tag = 0) String note) {}
+ * @KafkaEvent(byName = true)
+ * record Order(Long id, String source, int count, String note, TaggedFields unknown) {}
  * }</pre>
+ *
+ * <p>Without it, fields are identified by position, and a field that is added to a released event needs a tag.
  *
  * <p>For several event types in one topic, annotate a sealed interface or sealed abstract class; unless it is stored by name, each case needs a {@link KafkaCode}. Its schema
  * and bytes are those of a record with one required component, {@code value}, of that type.
