@@ -6,20 +6,24 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.netty.KafkaFilterHandler;
 import dev.wirecord.netty.KafkaFrameDecoder;
-import dev.wirecord.netty.KafkaRelay;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,8 +48,18 @@ public final class Gateway implements AutoCloseable {
     /** Above the fetch size, because a broker returns the first batch whatever its size. */
     private static final ReadLimits RESPONSE_LIMITS = ReadLimits.DEFAULT.withMaxFrameBytes(16 << 20);
 
+    private static final System.Logger LOG = System.getLogger(Gateway.class.getName());
+
     private final EventLoopGroup threads = new MultiThreadIoEventLoopGroup(threadCount(), NioIoHandler.newFactory());
     private final Map<Integer, Integer> portsByBrokerId = new ConcurrentHashMap<>();
+    private final List<Channel> listeners = new ArrayList<>();
+    private final List<Upstream> brokers = new ArrayList<>();
+    private final AtomicInteger bootstrapCount = new AtomicInteger();
+
+    /** Reserves the port for brokers without a route. It never listens, so clients treat those brokers as down. */
+    private final Socket unrouted = new Socket();
+
+    private final Set<Integer> recentlyLoggedBrokerIds = ConcurrentHashMap.newKeySet();
     private final String host;
     private final SSLContext tls;
     private final int bootstrapPort;
@@ -54,7 +68,7 @@ public final class Gateway implements AutoCloseable {
      * Starts a gateway.
      *
      * @param bootstrap the bootstrap address; all ports are bound to its host, and advertised with it
-     * @param routes one for each broker of the cluster
+     * @param routes one for each broker of the cluster; clients cannot reach a broker without one
      * @param tls the gateway's key and the client certificates that it trusts, one of which is required; null for plaintext
      */
     public Gateway(InetSocketAddress bootstrap, List<Route> routes, SSLContext tls, List<Filter> filters) {
@@ -65,18 +79,18 @@ public final class Gateway implements AutoCloseable {
                 throw new IllegalArgumentException("routes must have an entry for each broker, but was empty");
             }
             FilterChain chain = withOwnFilters(filters);
-            List<Bootstrap> brokers = new ArrayList<>();
             for (Route route : routes) {
-                Bootstrap broker = bootstrapFor(route.broker());
+                Upstream broker = new Upstream(route.broker(), RESPONSE_LIMITS);
                 brokers.add(broker);
                 int port = listen(
                         route.port(), KafkaFilterHandler.builder(chain).brokerId(route.brokerId()), () -> broker);
                 portsByBrokerId.put(route.brokerId(), port);
             }
-            // Round robin, so that a client's next attempt gets past a broker that is down.
-            AtomicInteger turn = new AtomicInteger();
-            Supplier<Bootstrap> anyBroker = () -> brokers.get(Math.floorMod(turn.getAndIncrement(), brokers.size()));
-            this.bootstrapPort = listen(bootstrap.getPort(), KafkaFilterHandler.builder(chain), anyBroker);
+            this.bootstrapPort = listen(bootstrap.getPort(), KafkaFilterHandler.builder(chain), this::bootstrapBroker);
+            // Last, so that it cannot take a configured port.
+            reserveUnroutedPort();
+            // Accept clients only now, because their responses need all ports.
+            listeners.forEach(listener -> listener.config().setAutoRead(true));
         } catch (Exception e) { // Netty throws BindException without declaring it
             close();
             throw e;
@@ -104,18 +118,46 @@ public final class Gateway implements AutoCloseable {
         return FilterChain.of(all).withCustomApiLimits(true);
     }
 
+    /** Picks round robin among the brokers that are up, because some clients do not retry a failed bootstrap. */
+    private Upstream bootstrapBroker() {
+        List<Upstream> up = brokers.stream().filter(Upstream::isUp).toList();
+        List<Upstream> candidates = up.isEmpty() ? brokers : up;
+        return candidates.get(Math.floorMod(bootstrapCount.getAndIncrement(), candidates.size()));
+    }
+
+    private void reserveUnroutedPort() {
+        try {
+            unrouted.bind(new InetSocketAddress(host, 0));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private BrokerAddress advertise(BrokerAddress broker) {
         Integer port = portsByBrokerId.get(broker.nodeId());
         if (port == null) { // With the broker's own address, clients would bypass the gateway.
-            throw new IllegalStateException("there is no route for broker " + broker.nodeId());
+            logMissingRoute(broker);
+            return broker.at(host, unrouted.getLocalPort());
         }
         return broker.at(host, port);
     }
 
-    private int listen(int port, KafkaFilterHandler.Builder filters, Supplier<Bootstrap> broker) {
+    private void logMissingRoute(BrokerAddress broker) {
+        if (recentlyLoggedBrokerIds.add(broker.nodeId())) {
+            threads.schedule(() -> recentlyLoggedBrokerIds.remove(broker.nodeId()), 1, TimeUnit.MINUTES);
+            LOG.log(
+                    Level.WARNING,
+                    "No route for broker " + broker.nodeId() + " at " + broker.host() + ":" + broker.port()
+                            + ", so clients cannot reach it. Add its route and restart the gateway.");
+        }
+    }
+
+    private int listen(int port, KafkaFilterHandler.Builder filters, Supplier<Upstream> broker) {
         Channel server = new ServerBootstrap()
                 .group(threads)
                 .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.AUTO_READ, false)
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel client) {
@@ -124,24 +166,16 @@ public final class Gateway implements AutoCloseable {
                         }
                         client.pipeline()
                                 .addLast(
-                                        new KafkaFrameDecoder(REQUEST_LIMITS), filters.build(), newRelay(broker.get()));
+                                        new KafkaFrameDecoder(REQUEST_LIMITS),
+                                        filters.build(),
+                                        broker.get().newRelay(client));
                     }
                 })
                 .bind(host, port)
                 .syncUninterruptibly()
                 .channel();
+        listeners.add(server);
         return ((InetSocketAddress) server.localAddress()).getPort();
-    }
-
-    /** Keeps only the host name, because a broker's IP address can change, as at every restart on Kubernetes. */
-    private static Bootstrap bootstrapFor(InetSocketAddress broker) {
-        return new Bootstrap()
-                .remoteAddress(broker.getHostString(), broker.getPort())
-                .resolver(new BrokerResolver());
-    }
-
-    private static KafkaRelay newRelay(Bootstrap broker) {
-        return new KafkaRelay(broker.clone().handler(new KafkaFrameDecoder(RESPONSE_LIMITS)));
     }
 
     private SslHandler newSslHandler() {
@@ -155,5 +189,10 @@ public final class Gateway implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownGracefully(0, 10, TimeUnit.SECONDS).syncUninterruptibly();
+        try {
+            unrouted.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -1,26 +1,48 @@
 package org.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
+import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.MockBroker;
+import dev.wirecord.net.MockTopic;
 import dev.wirecord.net.filter.Filter;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.logging.Logger;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -28,11 +50,18 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** The gateway's transport, between kafka-clients and a mock cluster of three brokers. */
 class GatewayTest {
 
     private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
+
+    // Request frames with the client id "app".
+    private static final String API_VERSIONS = "0000000d 0012 0000 00000001 0003617070";
+    private static final String PRODUCE_WITH_ACKS_ZERO =
+            "00000019 0000 0003 00000001 0003617070 ffff 0000 00007530 00000000";
 
     private final MockBroker cluster = MockBroker.builder().brokers(3).start();
     private final List<Gateway.Route> routes = routes(cluster);
@@ -110,13 +139,199 @@ class GatewayTest {
     }
 
     @Test
-    void neverRevealsABrokerWithoutARoute() {
+    void neverRevealsABrokerWithoutARoute() throws IOException {
+        Gateway.Route added = routes.get(2);
         try (Gateway gateway = new Gateway(ANY_PORT, routes.subList(0, 2), null, List.of());
-                KafkaConnection client = KafkaConnection.open(gateway.bootstrapServers())) {
-            CompletionException failure =
-                    assertThrows(CompletionException.class, client.send(new MetadataRequestBuilder().build())::join);
-            assertInstanceOf(IOException.class, failure.getCause());
-            assertTrue(failure.getMessage().contains("the broker closed it"), failure.getMessage());
+                ServerSocket otherService = new ServerSocket()) {
+            var advertised = metadata(gateway).brokers().stream()
+                    .filter(broker -> broker.nodeId() == added.brokerId())
+                    .findFirst()
+                    .orElseThrow();
+            assertEquals(ANY_PORT.getHostString(), advertised.host());
+            assertNotEquals(added.broker().getPort(), advertised.port());
+            InetSocketAddress address = new InetSocketAddress(advertised.host(), advertised.port());
+            assertThrows(
+                    ConnectException.class, () -> SocketChannel.open(address).close());
+            assertThrows(BindException.class, () -> otherService.bind(address));
         }
+    }
+
+    @Test
+    void aMissingRouteDelaysOnlyThatBrokersPartitions() throws Exception {
+        MockTopic orders = cluster.topic("orders").create(2);
+        orders.moveLeader(0, routes.get(0).brokerId());
+        orders.moveLeader(1, routes.get(2).brokerId());
+        try (Gateway gateway = new Gateway(ANY_PORT, routes.subList(0, 2), null, List.of());
+                KafkaProducer<String, String> producer = producer(gateway, "all")) {
+            Future<?> delayed = producer.send(new ProducerRecord<>("orders", 1, null, "delayed"));
+            producer.send(new ProducerRecord<>("orders", 0, null, "routed")).get(30, TimeUnit.SECONDS);
+            assertFalse(delayed.isDone());
+            orders.moveLeader(1, routes.get(1).brokerId());
+            delayed.get(30, TimeUnit.SECONDS);
+        }
+        assertEquals(2, orders.records().size());
+    }
+
+    @Test
+    void throttlesTheWarningAboutAMissingRoute() {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(Gateway.class.getName());
+        log.setFilter(record -> warnings.add(record.getMessage()));
+        try (Gateway gateway = new Gateway(ANY_PORT, routes.subList(0, 2), null, List.of())) {
+            assertEquals(0, failedBootstraps(gateway, 5));
+        } finally {
+            log.setFilter(null);
+        }
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(warnings.get(0)
+                .startsWith("No route for broker " + routes.get(2).brokerId()));
+    }
+
+    @Test
+    void eachOutageFailsOneBootstrapAndTheBrokerIsUsedAgain() throws Exception {
+        Gateway.Route route = routes.get(0);
+        try (Gateway gateway = new Gateway(ANY_PORT, routes, null, List.of())) {
+            for (int outage = 0; outage < 2; outage++) {
+                cluster.stopBroker(route.brokerId());
+                assertEquals(1, failedBootstraps(gateway, 30));
+                cluster.startBroker(route.brokerId());
+                AtomicBoolean used = new AtomicBoolean();
+                cluster.on(MetadataRequest.class)
+                        .whereWithContext(
+                                (request, context) -> context.brokerId().orElseThrow() == route.brokerId())
+                        .runBefore(request -> used.set(true));
+                Clients.await("a bootstrap from the restarted broker", () -> {
+                    metadata(gateway);
+                    return used.get();
+                });
+            }
+        }
+    }
+
+    @Test
+    void triesAllBrokersIfAllAreDown() {
+        try (Gateway gateway = new Gateway(ANY_PORT, routes, null, List.of())) {
+            routes.forEach(route -> cluster.stopBroker(route.brokerId()));
+            assertEquals(6, failedBootstraps(gateway, 6));
+            routes.forEach(route -> cluster.startBroker(route.brokerId()));
+            assertEquals(0, failedBootstraps(gateway, 6));
+        }
+    }
+
+    /** A load balancer or sidecar accepts connections for a broker that is down. */
+    @Test
+    void skipsABrokerThatClosesWithoutAResponse() throws IOException {
+        try (ServerSocket broker = silentBroker();
+                Gateway gateway = gatewayWithFirstBroker(broker);
+                Socket client = send(gateway, API_VERSIONS)) {
+            broker.accept().close();
+            assertEquals(-1, client.getInputStream().read());
+            assertEquals(0, failedBootstraps(gateway, 6));
+        }
+    }
+
+    @Test
+    void skipsABrokerThatHangs() throws IOException {
+        try (ServerSocket broker = silentBroker();
+                Gateway gateway = gatewayWithFirstBroker(broker)) {
+            send(gateway, API_VERSIONS).close();
+            try (Socket relayed = broker.accept();
+                    Socket healthCheck = broker.accept()) {
+                assertTrue(readRequest(relayed).endsWith("app"));
+                awaitClose(healthCheck);
+                assertEquals(0, failedBootstraps(gateway, 6));
+            }
+        }
+    }
+
+    @Test
+    void aClientThatDisconnectsDoesNotMarkABrokerDown() throws IOException {
+        try (ServerSocket broker = silentBroker();
+                Gateway gateway = gatewayWithFirstBroker(broker)) {
+            send(gateway, PRODUCE_WITH_ACKS_ZERO).close();
+            try (Socket relayed = broker.accept()) {
+                awaitClose(relayed);
+            }
+            // Round robin gives one of two clients to the silent broker, which has passed no health check.
+            send(gateway, API_VERSIONS).close();
+            send(gateway, API_VERSIONS).close();
+            try (Socket first = broker.accept();
+                    Socket second = broker.accept()) {
+                assertTrue((readRequest(first) + readRequest(second)).contains("app"));
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void enablesTcpKeepaliveOnBothSides() throws Exception {
+        try (ServerSocket broker = silentBroker();
+                Gateway gateway = gatewayWithFirstBroker(broker);
+                Socket client = send(gateway, API_VERSIONS);
+                Socket relayed = broker.accept()) {
+            Clients.await("keepalive to the client", () -> peerHasKeepaliveTimer(client));
+            Clients.await("keepalive to the broker", () -> peerHasKeepaliveTimer(relayed));
+        }
+    }
+
+    /** Searches the kernel's socket tables, in which state 01 is ESTABLISHED and timer 02 is keepalive. */
+    private static boolean peerHasKeepaliveTimer(Socket socket) throws IOException {
+        Pattern row = Pattern.compile(":%04X \\w+:%04X 01 \\S+ 02:".formatted(socket.getPort(), socket.getLocalPort()));
+        for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+            if (Files.exists(table) && row.matcher(Files.readString(table)).find()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static MetadataResponse metadata(Gateway gateway) {
+        try (KafkaConnection client = KafkaConnection.open(gateway.bootstrapServers())) {
+            return client.send(new MetadataRequestBuilder().build()).join();
+        }
+    }
+
+    /** Starts clients that do not retry, one at a time. */
+    private static int failedBootstraps(Gateway gateway, int clients) {
+        int failures = 0;
+        for (int i = 0; i < clients; i++) {
+            try {
+                metadata(gateway);
+            } catch (UncheckedIOException | CompletionException e) {
+                failures++;
+            }
+        }
+        return failures;
+    }
+
+    private static ServerSocket silentBroker() throws IOException {
+        ServerSocket broker = new ServerSocket(0, 50, ANY_PORT.getAddress());
+        broker.setSoTimeout(30_000);
+        return broker;
+    }
+
+    private Gateway gatewayWithFirstBroker(ServerSocket broker) {
+        Gateway.Route first = new Gateway.Route(0, 99, (InetSocketAddress) broker.getLocalSocketAddress());
+        return new Gateway(ANY_PORT, List.of(first, routes.get(0)), null, List.of());
+    }
+
+    private static Socket send(Gateway gateway, String frame) throws IOException {
+        Socket client = new Socket(
+                ANY_PORT.getAddress(),
+                URI.create("//" + gateway.bootstrapServers()).getPort());
+        client.setSoTimeout(30_000);
+        client.getOutputStream().write(HexFormat.of().parseHex(frame.replace(" ", "")));
+        return client;
+    }
+
+    private static String readRequest(Socket socket) throws IOException {
+        socket.setSoTimeout(30_000);
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        return new String(in.readNBytes(in.readInt()), StandardCharsets.ISO_8859_1);
+    }
+
+    private static void awaitClose(Socket socket) throws IOException {
+        socket.setSoTimeout(30_000);
+        socket.getInputStream().readAllBytes();
     }
 }
