@@ -98,7 +98,8 @@ final class MockOptions {
     @Option(
             names = "--keystore-password-file",
             paramLabel = "FILE",
-            description = "The file with its password. Default: the environment variable " + KEYSTORE_VARIABLE + ".")
+            description = "Read the key store password from a file. Default: the environment variable "
+                    + KEYSTORE_VARIABLE + ".")
     @Nullable Path keystorePassword;
 
     @Option(
@@ -110,7 +111,8 @@ final class MockOptions {
     @Option(
             names = "--truststore-password-file",
             paramLabel = "FILE",
-            description = "The file with its password. Default: the environment variable " + TRUSTSTORE_VARIABLE + ".")
+            description = "Read the trust store password from a file. Default: the environment variable "
+                    + TRUSTSTORE_VARIABLE + ".")
     @Nullable Path truststorePassword;
 
     @Option(

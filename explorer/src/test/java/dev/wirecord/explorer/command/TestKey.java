@@ -17,7 +17,7 @@ import javax.net.ssl.TrustManagerFactory;
  * A certificate for 127.0.0.1 that signs itself, with its key.
  *
  * @param store the key store that has both
- * @param passwordFile the file with its password
+ * @param passwordFile the file that contains the key store password
  * @param certificatePem the certificate alone
  * @param bothPem both
  */

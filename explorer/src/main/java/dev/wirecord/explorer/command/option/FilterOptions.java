@@ -42,7 +42,7 @@ public final class FilterOptions {
             paramLabel = "MS",
             converter = Millis.class,
             description = "Show only requests that waited at least MS milliseconds, with or without a response."
-                    + " Only captures have the wait of a request without one.")
+                    + " For a request without a response, the wait time is known only in packet captures.")
     private Duration minLatency = Duration.ZERO;
 
     static final class Millis implements ITypeConverter<Duration> {

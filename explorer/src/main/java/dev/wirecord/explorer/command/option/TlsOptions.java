@@ -35,7 +35,8 @@ public final class TlsOptions {
     @Option(
             names = "--truststore-password-file",
             paramLabel = "FILE",
-            description = "The file with its password. Default: the environment variable WIRECORD_TRUSTSTORE_PASSWORD.")
+            description =
+                    "Read the trust store password from a file. Default: the environment variable WIRECORD_TRUSTSTORE_PASSWORD.")
     private @Nullable Path truststorePassword;
 
     @Option(
@@ -47,7 +48,8 @@ public final class TlsOptions {
     @Option(
             names = "--keystore-password-file",
             paramLabel = "FILE",
-            description = "The file with its password. Default: the environment variable WIRECORD_KEYSTORE_PASSWORD.")
+            description =
+                    "Read the key store password from a file. Default: the environment variable WIRECORD_KEYSTORE_PASSWORD.")
     private @Nullable Path keystorePassword;
 
     /** Resolves the options and the config file for a client, with credentials from options or null. */
