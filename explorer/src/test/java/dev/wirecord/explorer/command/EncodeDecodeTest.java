@@ -2,6 +2,7 @@ package dev.wirecord.explorer.command;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,6 +48,23 @@ class EncodeDecodeTest {
         assertEquals(
                 BODY + "\n",
                 Run.of("encode", "heartbeatrequest", JSON).expect(0).out());
+    }
+
+    @Test
+    void suggestsTheBodyOptionForTheDefaultOutputOfEncode() {
+        String hint = "--body --api NAME --version N";
+        assertTrue(Run.of("decode", BODY).expect(1).err().contains(hint));
+        assertTrue(Run.of("explain", BODY).expect(1).out().contains(hint));
+        assertEquals(
+                JSON,
+                Run.of("decode", "--body", "--api", "Heartbeat", "--version", "4", BODY)
+                        .expect(0)
+                        .out());
+    }
+
+    @Test
+    void doesNotSuggestTheBodyOptionForAMalformedFrame() {
+        assertFalse(Run.of("decode", "00000005 00000007 00").expect(1).err().contains("--body"));
     }
 
     @Test

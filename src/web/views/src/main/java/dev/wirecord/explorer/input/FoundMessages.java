@@ -55,6 +55,7 @@ public record FoundMessages(List<MessageTree> messages, List<String> notes, bool
         return found.isGuess()
                 ? found.advice().subList(0, 1)
                 : found.advice().stream()
+                        .filter(advice -> !advice.equals(Recognizer.BODY_HINT))
                         .map(advice -> advice.equals(Recognizer.RESPONSE_HINT) ? RESPONSE_HINT : advice)
                         .toList();
     }

@@ -16,6 +16,10 @@ public final class Recognizer {
     /** Unidentified bytes are shown as a request, which reads a response's correlation id as the API key and version. */
     static final String RESPONSE_HINT = "If this is a response, specify it with --response --api NAME --version N.";
 
+    static final String BODY_HINT =
+            "If this is a message body, the default output of \"wirecord encode\", specify it with"
+                    + " --body --api NAME --version N.";
+
     private static final int SIZE_PREFIX = Integer.BYTES;
     private static final int LONGEST_TO_TRY = 1 << 20;
 
@@ -64,6 +68,9 @@ public final class Recognizer {
         sizeAdvice(bytes).ifPresent(advice::add);
         // A correlation id below 65,536 reads as Produce, so only the header of another API is evidence of a request.
         if (request.schema() == null || request.schema().apiKey() == ApiKeys.PRODUCE) {
+            if (bytes.length <= SIZE_PREFIX || ByteBuffer.wrap(bytes).getInt() != bytes.length - SIZE_PREFIX) {
+                advice.add(BODY_HINT);
+            }
             advice.add(RESPONSE_HINT);
         }
         return new Recognition("a request frame", request, advice);
