@@ -9,6 +9,7 @@ import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.command.terminal.Paint;
 import dev.wirecord.explorer.command.terminal.Terminal;
 import dev.wirecord.explorer.command.terminal.WordWrap;
+import dev.wirecord.explorer.conversation.AcksZeroDisconnects;
 import dev.wirecord.explorer.conversation.ClockText;
 import dev.wirecord.explorer.conversation.ExchangeSelector;
 import dev.wirecord.explorer.conversation.SavedConversation;
@@ -126,12 +127,15 @@ final class TrafficExplainer {
             if (context != null) {
                 context.add(event);
             }
-            if (events.add(event) || selector.filter().namesBrokerOf(event)) {
+            // A disconnect after acks=0 may be an idle timeout, so it is neither listed nor counted.
+            if (!event.isAcksZeroDisconnect()
+                    && (events.add(event) || selector.filter().namesBrokerOf(event))) {
                 warner.accept(event);
             }
             return !isStopped.getAsBoolean();
         };
         try (SavedConversation traffic = input.open(registry, beforeRead)) {
+            AcksZeroDisconnects.enable(traffic);
             while (!isStopped.getAsBoolean()) {
                 SavedConversation.Entry entry = traffic.next(listener).orElse(null);
                 if (entry == null) {

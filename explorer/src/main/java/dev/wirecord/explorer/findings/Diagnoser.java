@@ -53,6 +53,10 @@ public final class Diagnoser {
 
     /** Adds a connection event. */
     public void add(ConnectionEvent event) {
+        if (event.isAcksZeroDisconnect()) {
+            disconnects.addAcksZeroDisconnect(event);
+            return;
+        }
         coverage.add(event);
         routes.add(event);
         failedConnections.add(event);

@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.findings;
 
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.explorer.findings.SupportedVersions.Mismatch;
 import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.ConnectionKey;
 import dev.wirecord.explorer.inspect.DecodedExchange;
@@ -16,8 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Finds the requests that a broker rejects by closing the connection: without authentication, malformed, too large, or of a removed
- * version. Also finds the responses that never arrive in full.
+ * Finds the requests that a broker rejects by closing the connection: without authentication, malformed, too large, of an unsupported
+ * version, or with acks=0. Also finds the responses that never arrive in full.
  */
 final class Disconnects {
 
@@ -33,6 +34,14 @@ final class Disconnects {
     /** A rejected request that fits into the socket buffers is sent in full. Below this size, its size is unlikely to be the reason. */
     private static final int LARGE_REQUEST_BYTES = 64 << 10;
 
+    /** A later disconnect is more likely an idle timeout or a shutdown than a rejection. */
+    private static final Duration MAX_ACKS_ZERO_DELAY = Duration.ofSeconds(1);
+
+    private record AcksZeroRequest(ExchangeDetails details, String disconnect) {}
+
+    private final SupportedVersions versions = new SupportedVersions();
+    private final Tallies<Mismatch> unsupportedVersions;
+    private final Tallies<String> acksZero;
     private final Tallies<ClientName> incompleteResponses;
     private final Tallies<String> unauthenticated;
     private final Tallies<String> removedVersions;
@@ -59,9 +68,17 @@ final class Disconnects {
 
     private final LruMap<ConnectionKey, ConnectionEvent> insideResponses = new LruMap<>(MAX_PENDING);
 
+    /** The last Produce request with acks=0 of each connection, if the filters select it. */
+    private final LruMap<ConnectionKey, AcksZeroRequest> lastAcksZero = new LruMap<>(MAX_CONNECTIONS);
+
+    /** The broker addresses that rejected an unauthenticated request whose version could not be checked. */
+    private final LruMap<String, Boolean> uncheckedVersions = new LruMap<>(MAX_CONNECTIONS);
+
     private boolean isRecording;
 
     Disconnects(Coverage coverage) {
+        unsupportedVersions = new Tallies<>(coverage);
+        acksZero = new Tallies<>(coverage);
         incompleteResponses = new Tallies<>(coverage);
         unauthenticated = new Tallies<>(coverage);
         removedVersions = new Tallies<>(coverage);
@@ -80,6 +97,22 @@ final class Disconnects {
             insideRequests.put(connection, event);
         } else if (event.kind().equals("CLOSED_INSIDE_RESPONSE")) {
             insideResponses.put(connection, event);
+        }
+    }
+
+    void addAcksZeroDisconnect(ConnectionEvent event) {
+        ConnectionKey connection = new ConnectionKey(event.client(), event.broker());
+        AcksZeroRequest request = lastAcksZero.remove(connection);
+        if (event.waitTime().compareTo(MAX_ACKS_ZERO_DELAY) > 0) {
+            return;
+        }
+        // This explains the disconnect, so the in-flight requests are no evidence of missing SASL.
+        starting.remove(connection);
+        if (request != null) {
+            Mismatch mismatch = versions.mismatch(request.details());
+            Tally tally = mismatch == null ? acksZero.of(event.broker()) : unsupportedVersions.of(mismatch);
+            tally.add(request.details(), request.disconnect(), Duration.ZERO);
+            tally.addNames(request.details().topics(), List.of());
         }
     }
 
@@ -107,17 +140,49 @@ final class Disconnects {
         boolean isFirst = isFirstWithoutSasl(exchange) && details.requestBytes() < LARGE_REQUEST_BYTES;
         if (details.latency().isPresent()) {
             addResponse(exchange);
+            versions.add(exchange);
+        } else if (details.outcome() == ExchangeOutcome.NO_RESPONSE_EXPECTED) {
+            rememberAcksZero(exchange);
         }
         if (details.problems().stream()
                 .anyMatch(problem -> problem.kind() == Problem.Kind.MALFORMED_REQUEST
                         || problem.kind() == Problem.Kind.MALFORMED_RESPONSE)) {
             malformed.add(broker, exchange, Duration.ZERO);
         } else if (isByBroker(details) && !isExplained) {
-            Tallies<String> cause = exchange.decoder().isOlder() ? removedVersions : isFirst ? unauthenticated : others;
-            cause.add(broker, exchange, Duration.ZERO);
+            if (exchange.decoder().isOlder()) {
+                removedVersions.add(broker, exchange, Duration.ZERO);
+            } else {
+                addRejected(exchange, isFirst);
+            }
         } else if (isFirst && details.outcome() == ExchangeOutcome.NO_RESPONSE) {
             isRecording = true;
+            addRejected(exchange, isFirst);
+        }
+    }
+
+    private void rememberAcksZero(DecodedExchange exchange) {
+        if (exchange.isSelected()) {
+            lastAcksZero.put(exchange.connection(), new AcksZeroRequest(exchange.details(), exchange.disconnect()));
+        } else {
+            lastAcksZero.remove(exchange.connection());
+        }
+    }
+
+    private void addRejected(DecodedExchange exchange, boolean isFirst) {
+        ExchangeDetails details = exchange.details();
+        String broker = details.broker().address();
+        Mismatch mismatch = versions.mismatch(details);
+        if (mismatch != null) {
+            // The requests that were pipelined behind it are no evidence of missing SASL either.
+            starting.remove(exchange.connection());
+            unsupportedVersions.add(mismatch, exchange, Duration.ZERO);
+        } else if (isFirst) {
             unauthenticated.add(broker, exchange, Duration.ZERO);
+            if (!versions.isKnown(details)) {
+                uncheckedVersions.put(broker, true);
+            }
+        } else {
+            others.add(broker, exchange, Duration.ZERO);
         }
     }
 
@@ -158,14 +223,33 @@ final class Disconnects {
     }
 
     void report(List<Finding> findings) {
+        unsupportedVersions
+                .byKey()
+                .forEach((mismatch, tally) -> findings.add(new Finding(
+                        Finding.Kind.DISCONNECTED,
+                        closedMessage(tally, mismatch.detail()),
+                        mismatch.advice(),
+                        tally,
+                        Evidence.of(tally))));
+        acksZero.byKey()
+                .values()
+                .forEach(tally -> findings.add(new Finding(
+                        Finding.Kind.DISCONNECTED,
+                        closedMessage(tally, ", sent with acks=0"),
+                        "With acks=0, a broker rejects records by closing the connection, and the producer reports no error."
+                                + " Set acks=1 to see the error. A broker shutdown looks the same.",
+                        tally,
+                        Evidence.of(tally))));
         unauthenticated.byKey().forEach((broker, tally) -> {
             if (open.get(broker) == null && (!isRecording || tally.count() >= MIN_RECORDED_REJECTIONS)) {
-                findings.add(
-                        closed(
-                                Finding.Kind.SASL_MISMATCH,
-                                tally,
-                                ", sent without SASL authentication",
-                                "The listener probably requires SASL: set the client's security.protocol, sasl.mechanism and credentials."));
+                findings.add(closed(
+                        Finding.Kind.SASL_MISMATCH,
+                        tally,
+                        ", sent without SASL authentication",
+                        "The listener probably requires SASL: set the client's security.protocol, sasl.mechanism and credentials."
+                                + (uncheckedVersions.get(broker) == null
+                                        ? ""
+                                        : " Otherwise check that the broker supports this API version.")));
             } else if (!isRecording) {
                 others.of(broker).addAll(tally);
             }
@@ -227,13 +311,17 @@ final class Disconnects {
                 isLarge ? ", of up to " + Phrases.count(tally.maxRequestBytes(), "byte") : "",
                 isLarge && tally.maxRequestBytes() > largestServed(broker)
                         ? "The broker responded to no request of this size: compare it with socket.request.max.bytes and the limit of any proxy."
-                        : "Check the broker's log for a shutdown, missing or expired SASL authentication, or an invalid request.");
+                        : "Check the broker's log for a shutdown, missing or expired SASL authentication, an unsupported API version, or an invalid request.");
+    }
+
+    private static String closedMessage(Tally tally, String detail) {
+        return "Connection closed by " + tally.where() + " on " + tally.requests() + detail + "." + tally.quotes();
     }
 
     private static Finding closed(Finding.Kind kind, Tally tally, String detail, String advice) {
         return new Finding(
                 kind,
-                "Connection closed by " + tally.where() + " on " + tally.requests() + detail + "." + tally.quotes(),
+                closedMessage(tally, detail),
                 advice,
                 tally,
                 Evidence.of(tally).errors());

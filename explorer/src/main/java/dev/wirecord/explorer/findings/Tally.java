@@ -56,16 +56,20 @@ public final class Tally {
 
     /** Counts an exchange without its topics and groups, which need not all be affected. */
     void add(DecodedExchange exchange, Duration wait) {
-        ExchangeDetails details = exchange.details();
+        addTransactionalId(exchange.transactionalId());
+        if (add(exchange.details(), exchange.disconnect(), wait)) {
+            exchange.markAsSample();
+        }
+    }
+
+    /** Counts an exchange without its frames, and returns whether it is kept as a sample. */
+    boolean add(ExchangeDetails details, String itsDisconnect, Duration wait) {
         addOccurrence(details.time(), wait);
         addClient(ClientName.of(details));
         addBroker(details.broker());
         addApi(details.api(), 1);
-        addTransactionalId(exchange.transactionalId());
-        addFrame(details.requestBytes(), exchange.disconnect());
-        if (addSample(Sample.of(details))) {
-            exchange.markAsSample();
-        }
+        addFrame(details.requestBytes(), itsDisconnect);
+        return addSample(Sample.of(details));
     }
 
     void add(ConnectionEvent event) {

@@ -13,7 +13,7 @@ import java.util.Locale;
  * @param client the client's address
  * @param broker the broker's address
  * @param message a lower-case phrase that quotes no payload
- * @param waitTime for how long a connection attempt had no reply; otherwise zero
+ * @param waitTime for how long a connection attempt had no reply, or the time from a request with acks=0 to the disconnect; otherwise zero
  * @param isInterruptedByBroker whether the broker closed the connection inside a frame
  */
 public record ConnectionEvent(
@@ -31,6 +31,11 @@ public record ConnectionEvent(
                 .replace('_', ' ')
                 .replace("api", "API")
                 .replace("tls", "TLS");
+    }
+
+    /** Returns whether the broker closed or reset the connection after a Produce request with acks=0. */
+    public boolean isAcksZeroDisconnect() {
+        return kind.equals("CLOSED_BY_BROKER");
     }
 
     /** Returns the connection and the message, escaped. */

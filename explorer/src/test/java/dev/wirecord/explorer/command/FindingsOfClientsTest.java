@@ -254,6 +254,17 @@ class FindingsOfClientsTest {
     }
 
     @Test
+    void aRecordWithAcksZeroIsTooLarge() throws Exception {
+        // The send succeeds, although the broker rejects the record.
+        send(producer(Listener.OPEN, "acks=0"), "images", 1_000).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        awaitFinding("DISCONNECTED", "1 Produce request", "topic images, sent with acks=0", "Set acks=1")
+                .assertEvidence("topic=images");
+
+        sendInBackground(producer(Listener.OPEN, "acks=1"), "images", 1_000);
+        awaitFinding("ERROR", "MESSAGE_TOO_LARGE");
+    }
+
+    @Test
     void aTopicDoesNotExist() {
         var consumer = consumer(Listener.OPEN, "typo", "allow.auto.create.topics=false");
         consumer.subscribe(List.of("orders", "ordres"));

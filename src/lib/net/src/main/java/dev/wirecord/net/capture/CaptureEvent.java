@@ -147,7 +147,7 @@ public final class CaptureEvent {
     }
 
     /** Returns zero if the timestamps run backwards. */
-    private static Duration elapsed(Instant start, Instant end) {
+    static Duration elapsed(Instant start, Instant end) {
         return end.isAfter(start) ? Duration.between(start, end) : Duration.ZERO;
     }
 

@@ -266,7 +266,7 @@ final class ConnectionDecoder {
         if (matcher == null) {
             client = side;
             TcpEndpoint broker = tcp.endpoint(1 - side);
-            matcher = new ExchangeMatcher(tcp.endpoint(side), broker, tcp.direction(1 - side), events);
+            matcher = new ExchangeMatcher(tcp, side, events);
             events.addBrokerPort(broker.port());
             events.count(Loss.MISSING_BYTES, unidentified.missingBytes());
             directions[side].release(Long.MAX_VALUE, held -> {});
@@ -350,6 +350,9 @@ final class ConnectionDecoder {
         TcpEndpoint broker = tcp.endpoint(1 - side);
         if (tls != null && closer != side && tls.closedByBroker(time)) {
             return;
+        }
+        if (matcher != null && closer != side) {
+            matcher.reportAcksZeroDisconnect(time);
         }
         if (!finish(closer == side ? byClient : byBroker, time) && isReset && events.isBrokerPort(broker.port())) {
             String detail = "connection reset by the " + (closer == side ? "client" : "broker");

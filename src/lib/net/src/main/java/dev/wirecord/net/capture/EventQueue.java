@@ -22,6 +22,7 @@ final class EventQueue {
     private final Queue<Deferred> deferred = new ArrayDeque<>();
     private final BitSet brokerPorts = new BitSet();
     private boolean keepsTruncatedResponses = true;
+    private boolean reportsAcksZeroDisconnects;
 
     EventQueue(CaptureLosses losses) {
         this.losses = losses;
@@ -50,6 +51,14 @@ final class EventQueue {
 
     void keepTruncatedResponses(boolean keep) {
         keepsTruncatedResponses = keep;
+    }
+
+    boolean reportsAcksZeroDisconnects() {
+        return reportsAcksZeroDisconnects;
+    }
+
+    void enableAcksZeroDisconnects() {
+        reportsAcksZeroDisconnects = true;
     }
 
     /** Returns whether a port is Kafka's default, has been advertised, or has received Kafka requests, on any host. */

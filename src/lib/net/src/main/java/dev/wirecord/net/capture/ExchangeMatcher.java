@@ -28,6 +28,7 @@ final class ExchangeMatcher {
     /** An in-flight request. {@code gaps} counts the gaps among the responses before it. */
     private record Call(Conversation conversation, Exchange exchange, int bytes, int gaps, int ack) {}
 
+    private final TcpConnection tcp;
     private final String client;
     private final String broker;
     private final TcpDirection responses;
@@ -44,10 +45,14 @@ final class ExchangeMatcher {
     private boolean isOneWay;
     private @Nullable ByteBuffer lastHeader;
 
-    ExchangeMatcher(TcpEndpoint client, TcpEndpoint broker, TcpDirection responses, EventQueue events) {
-        this.client = client.address();
-        this.broker = broker.address();
-        this.responses = responses;
+    /** The time of the last Produce request with acks=0 that the broker may have rejected. */
+    private @Nullable Instant acksZeroTime;
+
+    ExchangeMatcher(TcpConnection tcp, int clientSide, EventQueue events) {
+        this.tcp = tcp;
+        this.client = tcp.endpoint(clientSide).address();
+        this.broker = tcp.endpoint(1 - clientSide).address();
+        this.responses = tcp.direction(1 - clientSide);
         this.events = events;
         this.conversation = newConversation();
     }
@@ -114,6 +119,10 @@ final class ExchangeMatcher {
             rememberHeader(frame);
         }
         if (!exchange.expectsResponse()) {
+            // A request after the close did not cause it, unless the close interrupted that request.
+            if (isTruncated || !tcp.isClosedBefore(time)) {
+                acksZeroTime = time;
+            }
             events.add(CaptureEvent.of(Kind.NO_RESPONSE_EXPECTED, exchange));
             return true;
         }
@@ -169,6 +178,10 @@ final class ExchangeMatcher {
             }
             // An empty frame is the last token of SASL/PLAIN, or the first of many zeros that are not frames.
             return hasId || isTruncated;
+        }
+        // A broker that rejects a request with acks=0 responds to no later one.
+        if (acksZeroTime != null && call.exchange().time().isAfter(acksZeroTime)) {
+            acksZeroTime = null;
         }
         // Brokers respond in order, so the capture lacks the responses to earlier requests.
         for (Call oldest = removeOldest(); oldest.exchange() != call.exchange(); oldest = removeOldest()) {
@@ -234,6 +247,16 @@ final class ExchangeMatcher {
     void reportIncomplete(Kind kind, Instant time, String detail, long bytes, boolean isByBroker) {
         events.report(new CaptureEvent(
                 kind, time, client, broker, detail, bytes, OptionalInt.empty(), Duration.ZERO, isByBroker));
+    }
+
+    /** Reports a broker's close or reset if it follows a Produce request with acks=0, and the reader has opted in. */
+    void reportAcksZeroDisconnect(Instant time) {
+        if (acksZeroTime != null && events.reportsAcksZeroDisconnects()) {
+            String detail = "connection closed by the broker after a request with acks=0";
+            Duration delay = CaptureEvent.elapsed(acksZeroTime, time);
+            events.report(new CaptureEvent(
+                    Kind.CLOSED_BY_BROKER, time, client, broker, detail, 0, OptionalInt.empty(), delay));
+        }
     }
 
     private Call removeOldest() {

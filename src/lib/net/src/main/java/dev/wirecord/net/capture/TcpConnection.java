@@ -192,6 +192,11 @@ final class TcpConnection {
         }
     }
 
+    /** Returns whether either side sent a FIN or RST before the given time. */
+    boolean isClosedBefore(Instant time) {
+        return close != null && close.time().isBefore(time);
+    }
+
     private boolean isClosed() {
         return reset != null || (directions[0].hasEnd() && directions[1].hasEnd());
     }
