@@ -6,7 +6,13 @@ import java.io.InputStream;
 /** Zstandard frames, by zstd-jni. */
 final class ZstdCodec implements Codec {
 
-    private static final int LEVEL = Zstd.defaultCompressionLevel();
+    // The default of zstd and of Kafka. Older versions of zstd-jni lack Zstd.defaultCompressionLevel().
+    private static final int LEVEL = 3;
+
+    ZstdCodec() {
+        // Loads the native code, so that a missing library fails here and not in the middle of a batch.
+        Zstd.compressBound(0);
+    }
 
     @Override
     public InputStream decompress(byte[] bytes, int offset, int length) {

@@ -26,10 +26,7 @@ public final class JsonTexts {
 
     // Jackson's default limits reject long base64 and map keys. The text is already in memory, so they protect nothing.
     private static final JsonFactory FACTORY = JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .maxNameLength(Integer.MAX_VALUE)
-                    .build())
+            .streamReadConstraints(withoutTextLimits().build())
             .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
             .build();
     private static final JsonMapper MAPPER = JsonMapper.builder(FACTORY).build();
@@ -38,6 +35,17 @@ public final class JsonTexts {
     private static final String BYTE_ORDER_MARK = "\ufeff";
 
     private JsonTexts() {}
+
+    /** Returns parser constraints that accept strings and names of any length. */
+    static StreamReadConstraints.Builder withoutTextLimits() {
+        StreamReadConstraints.Builder limits = StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE);
+        try {
+            return limits.maxNameLength(Integer.MAX_VALUE);
+        } catch (NoSuchMethodError e) {
+            // Jackson 2.15 has no limit for names.
+            return limits;
+        }
+    }
 
     /**
      * Reads one JSON value. A member that is there twice is an error, and so is anything behind the value.

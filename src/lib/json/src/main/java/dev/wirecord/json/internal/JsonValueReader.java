@@ -3,7 +3,6 @@ package dev.wirecord.json.internal;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,9 +21,7 @@ public final class JsonValueReader {
     // Everything that the writer accepts must be readable. Jackson's default limits reject long strings, keys and
     // numbers, and its symbol table rejects keys with colliding hashes.
     private static final JsonFactory FACTORY = JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .maxNameLength(Integer.MAX_VALUE)
+            .streamReadConstraints(JsonTexts.withoutTextLimits()
                     .maxNumberLength(JsonNumbers.MAX_LENGTH)
                     .maxNestingDepth(JsonValueWriter.MAX_DEPTH)
                     .build())
