@@ -150,6 +150,11 @@ final class ConverterConfig {
         return values.get(SCHEMA_FILE) != null || values.get(SCHEMA_TEXT) != null;
     }
 
+    /** Returns the name of the config that sets the schema, with its topic prefix. */
+    String schemaConfigName() {
+        return prefix + (values.get(SCHEMA_FILE) != null ? SCHEMA_FILE : SCHEMA_TEXT);
+    }
+
     MessageSchema loadSchema() {
         String file = (String) values.get(SCHEMA_FILE);
         String text = (String) values.get(SCHEMA_TEXT);

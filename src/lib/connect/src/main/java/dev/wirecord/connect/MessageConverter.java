@@ -9,6 +9,7 @@ import dev.wirecord.json.internal.JsonSource;
 import dev.wirecord.json.internal.JsonStyle;
 import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.MissingFields;
+import dev.wirecord.logical.Events;
 import dev.wirecord.logical.TypeHeaders;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
@@ -22,7 +23,7 @@ import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the stored values of one message in both directions. Immutable and thread-safe. */
+/** Converts the stored values of one message in both directions. Thread-safe. */
 final class MessageConverter {
 
     private final MessageSchema message;
@@ -33,8 +34,9 @@ final class MessageConverter {
     private final SourceValues copySource;
     private final BodyDecoder decoder;
     private final BodyEncoder encoder;
+    private final @Nullable DroppedFieldsWarning droppedFields;
 
-    MessageConverter(ConverterConfig config) {
+    MessageConverter(ConverterConfig config, DroppedFieldsWarning warning) {
         message = config.loadSchema();
         writeVersions = config.versions(message);
         typeHeader = config.usesTypeHeader() ? TypeHeaders.value(message) : null;
@@ -44,6 +46,8 @@ final class MessageConverter {
         copySource = new SourceValues(forms, config, /* isCopy= */ true);
         decoder = new BodyDecoder(forms, JsonStyle.WIRE);
         encoder = new BodyEncoder(forms, MissingFields.VERSIONED);
+        // A copy omits fields of its original on purpose.
+        droppedFields = config.keepsUnknownTags() || Events.isCopy(message) ? null : warning;
     }
 
     /** Rejects a value whose type header names another event, if the config enables the header. */
@@ -66,7 +70,7 @@ final class MessageConverter {
         }
     }
 
-    SchemaAndValue deserialize(byte[] stored) {
+    SchemaAndValue deserialize(String topic, byte[] stored) {
         if (stored.length < Short.BYTES) {
             throw new MalformedMessageException(
                     "expected the int16 version prefix of " + message.name(), 0, stored.length);
@@ -83,6 +87,9 @@ final class MessageConverter {
             // A tag may not exist in the versions below the one that it was read in.
             if (values.hasUnknownTags() && mapping.schema().field(JsonNames.VERSION) != null) {
                 struct.put(JsonNames.VERSION, version);
+            }
+            if (values.hasUnknownTags() && droppedFields != null) {
+                droppedFields.logOnce(topic, message);
             }
             return new SchemaAndValue(mapping.schema(), struct);
         } catch (RuntimeException e) {

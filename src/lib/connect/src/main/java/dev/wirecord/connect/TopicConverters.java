@@ -23,20 +23,25 @@ final class TopicConverters {
     private final @Nullable MessageConverter fallback;
     private final Pattern jsonTopics;
 
-    TopicConverters(Map<String, ?> configs) {
+    TopicConverters(Map<String, ?> configs, boolean isKey) {
         warnAboutUnknownConfigs(configs.keySet());
         ConverterConfig defaults = new ConverterConfig("", configs);
         jsonTopics = defaults.jsonTopics();
+        DroppedFieldsWarning defaultWarning = new DroppedFieldsWarning(defaults, isKey);
         overrides(configs).forEach((topic, own) -> {
             Map<String, Object> merged = new HashMap<>(configs);
-            if (own.containsKey(ConverterConfig.SCHEMA_FILE) || own.containsKey(ConverterConfig.SCHEMA_TEXT)) {
+            boolean hasOwnSchema =
+                    own.containsKey(ConverterConfig.SCHEMA_FILE) || own.containsKey(ConverterConfig.SCHEMA_TEXT);
+            if (hasOwnSchema) {
                 merged.remove(ConverterConfig.SCHEMA_FILE);
                 merged.remove(ConverterConfig.SCHEMA_TEXT);
             }
             merged.putAll(own);
-            byTopic.put(topic, new MessageConverter(new ConverterConfig(PREFIX + topic + ".", merged)));
+            ConverterConfig config = new ConverterConfig(PREFIX + topic + ".", merged);
+            DroppedFieldsWarning warning = hasOwnSchema ? new DroppedFieldsWarning(config, isKey) : defaultWarning;
+            byTopic.put(topic, new MessageConverter(config, warning));
         });
-        fallback = defaults.hasSchema() || byTopic.isEmpty() ? new MessageConverter(defaults) : null;
+        fallback = defaults.hasSchema() || byTopic.isEmpty() ? new MessageConverter(defaults, defaultWarning) : null;
     }
 
     /** Does not throw, because a config may be left over from another converter, or be defined by a later release. */

@@ -47,7 +47,7 @@ public final class WirecordConverter implements Converter, Versioned {
     @Override
     public void configure(Map<String, ?> configs, boolean isKey) {
         this.isKey = isKey;
-        converters = new TopicConverters(configs);
+        converters = new TopicConverters(configs, isKey);
     }
 
     /**
@@ -112,6 +112,8 @@ public final class WirecordConverter implements Converter, Versioned {
      * fields keep their columns.
      *
      * <p>An unknown version or value of a closed enum is an error, and so is an unknown sealed case that is not kept.
+     * Unknown tagged fields are dropped unless {@code keep.unknown.tags} is set. That logs one warning for each schema,
+     * except for the schema of a copy.
      *
      * @throws DataException if the bytes are not a valid value of the message
      */
@@ -136,7 +138,7 @@ public final class WirecordConverter implements Converter, Versioned {
             if (headers != null && !isKey) {
                 converter.checkTypeHeader(topic, headers);
             }
-            return converter.deserialize(value);
+            return converter.deserialize(topic, value);
         } catch (RuntimeException e) {
             throw failure("Failed to deserialize the " + subject() + " from topic " + topic, e);
         }
