@@ -53,9 +53,10 @@ final class TypeHeader {
         }
     }
 
-    /** Returns the name in a record's header, or null if it has none. */
+    /** Returns the name in a record's header, or null if it has none or the header does not apply to the topic. */
     static @Nullable String read(@Nullable String topic, @Nullable Headers headers) {
-        Header header = headers == null ? null : headers.lastHeader(KEY);
+        // In an interactive query, a state store's serde gets headers that the stream thread modifies concurrently.
+        Header header = headers == null || !TypeHeaders.appliesTo(topic) ? null : headers.lastHeader(KEY);
         return header == null ? null : TypeHeaders.name(topic, header.value());
     }
 

@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -359,6 +360,36 @@ class TypeHeaderTest {
 
             assertEquals(List.of(), log.lines());
         }
+    }
+
+    @Test
+    void theHeadersThatAStateStoreGetsAreNeverAccessed() {
+        // In an interactive query, the stream thread can modify them during any call.
+        Headers live = (Headers) Proxy.newProxyInstance(
+                Headers.class.getClassLoader(), new Class<?>[] {Headers.class}, (proxy, method, arguments) -> {
+                    throw new AssertionError("called Headers." + method.getName());
+                });
+        configs.put("wirecord.value.class", Payment.class);
+        WirecordSerde<Payment> configured = new WirecordSerde<>();
+        configured.configure(configs, false);
+        WirecordSerde<Payment> plain = WirecordSerde.of(Payment.class);
+
+        for (var serde : List.of(configured, plain, plain.withTypeHeader())) {
+            assertArrayEquals(PAYMENT_BYTES, serde.serializer().serialize("app-totals-changelog", live, PAYMENT));
+            assertEquals(PAYMENT, serde.deserializer().deserialize("app-totals-changelog", live, PAYMENT_BYTES));
+        }
+    }
+
+    @Test
+    void aMirroredTopicNeedsTheHeaderOrItsOwnEntry() {
+        assertRejected(() -> deserializer().deserialize("primary.payments", PAYMENT_BYTES), "no record class");
+
+        configs.put("wirecord.value.class", Sale.class);
+        assertEquals(new Sale(null), deserializer().deserialize("primary.payments", PAYMENT_BYTES));
+        assertEquals(PAYMENT, deserializer().deserialize("primary.payments", typed("Payment"), PAYMENT_BYTES));
+
+        configs.put("wirecord.value.topics", "primary.payments:" + Payment.class.getName());
+        assertEquals(PAYMENT, deserializer().deserialize("primary.payments", PAYMENT_BYTES));
     }
 
     @Test
