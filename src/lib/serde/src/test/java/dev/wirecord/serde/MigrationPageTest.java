@@ -1,7 +1,6 @@
 package dev.wirecord.serde;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,8 +23,9 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.TopologyTestDriver;
-import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.kstream.Consumed;
+import org.apache.kafka.streams.kstream.Grouped;
+import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.junit.jupiter.api.Test;
@@ -42,14 +42,6 @@ class MigrationPageTest {
 
     @KafkaEvent
     record Invoice(String customer) {}
-
-    // tag::manual[]
-    public static class Step2Serde extends Serdes.WrapperSerde<Object> {
-        public Step2Serde() {
-            super(new JacksonJsonSerializer<>(), new WirecordDeserializer<>());
-        }
-    }
-    // end::manual[]
 
     /** Stands for a class that Avro has generated. */
     record AvroCart(CharSequence customer) {}
@@ -111,7 +103,7 @@ class MigrationPageTest {
                 .mapValues(invoice -> CART)
                 .to("carts", Produced.with(TEXT, writesWirecord));
 
-        try (TopologyTestDriver driver = driver(builder, Map.of());
+        try (TopologyTestDriver driver = driver(builder);
                 Deserializer<Object> consumer = new WirecordDeserializer<>()) {
             consumer.configure(step2Configs(), false);
             driver.createInputTopic("invoices", TEXT.serializer(), invoices.serializer())
@@ -126,40 +118,54 @@ class MigrationPageTest {
     }
 
     @Test
-    void theDefaultSerdeOfStep2ReadsBothFormatsAndWritesJson() {
-        Map<String, Object> configs = step2Configs();
-        configs.put("wirecord.value.class", Cart.class.getName());
+    void anAggregationAtStep2ReadsBothFormatsAndWritesJsonToItsInternalTopics() {
+        Serde<Cart> step2 = readsBoth;
+        StreamsBuilder builder = new StreamsBuilder();
+        // tag::manual[]
+        builder.stream("carts", Consumed.with(Serdes.String(), step2))
+                .groupBy((id, cart) -> cart.customer(), Grouped.with(Serdes.String(), step2))
+                .aggregate(this::emptyCart, this::addItems, Materialized.with(Serdes.String(), step2))
+                .toStream()
+                .to("totals", Produced.with(Serdes.String(), step2));
+        // end::manual[]
 
-        assertArrayEquals(write(json, CART), reduceWithTheDefaultSerde(configs));
+        try (TopologyTestDriver driver = driver(builder)) {
+            driver.createInputTopic("carts", TEXT.serializer(), writesWirecord.serializer())
+                    .pipeInput("1", CART);
+            driver.createInputTopic("carts", TEXT.serializer(), jsonSerializer).pipeInput("2", CART);
+
+            Map<String, List<Cart>> bySuffix = new HashMap<>();
+            for (String topic : driver.producedTopicNames()) {
+                bySuffix.put(
+                        topic.substring(topic.lastIndexOf('-') + 1),
+                        driver.createOutputTopic(topic, TEXT.deserializer(), jsonDeserializer)
+                                .readValuesToList());
+            }
+            List<Cart> totals = List.of(CART, new Cart("ann", List.of("tea", "tea")));
+            assertEquals(Map.of("repartition", List.of(CART, CART), "changelog", totals, "totals", totals), bySuffix);
+        }
+    }
+
+    private Cart emptyCart() {
+        return new Cart(null, List.of());
+    }
+
+    private Cart addItems(String customer, Cart cart, Cart total) {
+        List<String> items = new ArrayList<>(total.items());
+        items.addAll(cart.items());
+        return new Cart(customer, items);
     }
 
     @Test
-    void theTopicsAloneGiveAStateStoreNoClass() {
-        Throwable failure = assertThrows(StreamsException.class, () -> reduceWithTheDefaultSerde(step2Configs()));
-
-        String message = String.valueOf(failure.getCause());
-        assertTrue(message.contains("-changelog") && message.contains("wirecord.value.class"), message);
-    }
-
-    /** Passes a cart in each format through a state store, and returns the second output. */
-    private byte[] reduceWithTheDefaultSerde(Map<String, Object> configs) {
-        configs.put("default.key.serde", Serdes.StringSerde.class);
-        configs.put("default.value.serde", Step2Serde.class.getName());
-        StreamsBuilder builder = new StreamsBuilder();
-        builder.stream("carts")
-                .groupByKey()
-                .reduce((stored, next) -> stored)
-                .toStream()
-                .to("out");
-
-        try (TopologyTestDriver driver = driver(builder, configs)) {
-            driver.createInputTopic("carts", TEXT.serializer(), writesWirecord.serializer())
-                    .pipeInput("1", CART);
-            driver.createInputTopic("carts", TEXT.serializer(), jsonSerializer).pipeInput("1", CART);
-            return driver.createOutputTopic(
-                            "out", TEXT.deserializer(), Serdes.ByteArray().deserializer())
-                    .readValuesToList()
-                    .get(1);
+    void theTopicsAloneGiveInternalTopicsNoClass() {
+        try (Deserializer<Object> configured = new WirecordDeserializer<>()) {
+            configured.configure(step2Configs(), false);
+            for (String topic : List.of("app-totals-repartition", "app-totals-changelog")) {
+                String message = assertThrows(
+                                SerializationException.class, () -> configured.deserialize(topic, write(json, CART)))
+                        .getMessage();
+                assertTrue(message.contains(topic) && message.contains("wirecord.value.class"), message);
+            }
         }
     }
 
@@ -240,7 +246,7 @@ class MigrationPageTest {
                 .toStream()
                 .to("out", Produced.with(TEXT, TEXT));
 
-        try (TopologyTestDriver driver = driver(builder, Map.of())) {
+        try (TopologyTestDriver driver = driver(builder)) {
             var customers = driver.createInputTopic("customers", TEXT.serializer(), TEXT.serializer());
             var left = driver.createInputTopic(
                     "carts", TEXT.serializer(), Serdes.ByteArray().serializer());
@@ -255,9 +261,8 @@ class MigrationPageTest {
         }
     }
 
-    private TopologyTestDriver driver(StreamsBuilder builder, Map<String, ?> serdeConfigs) {
+    private TopologyTestDriver driver(StreamsBuilder builder) {
         Properties configs = new Properties();
-        configs.putAll(serdeConfigs);
         configs.put("state.dir", stateDirectory.toString());
         configs.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
         return new TopologyTestDriver(builder.build(), configs);
