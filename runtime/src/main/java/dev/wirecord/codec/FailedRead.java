@@ -22,6 +22,13 @@ final class FailedRead {
      * @param in where reading ended; it is moved back to where the message begins
      */
     static RuntimeException explain(RuntimeException error, MessageCodec<?> codec, int version, Input in, int start) {
+        RuntimeException located = locate(error, codec, version, in, start);
+        // At any other offset, the caller has already read a header or a version prefix.
+        return start == 0 ? FrameHint.addTo(located, codec, in) : located;
+    }
+
+    private static RuntimeException locate(
+            RuntimeException error, MessageCodec<?> codec, int version, Input in, int start) {
         boolean isPassed = in.remaining() < 0;
         boolean mayBePassed = isPassed || error instanceof IndexOutOfBoundsException;
         int end = in.offset();

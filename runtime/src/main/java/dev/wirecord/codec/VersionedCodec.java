@@ -135,7 +135,7 @@ public final class VersionedCodec<T> {
         try {
             in.requireEnd();
         } catch (RuntimeException e) {
-            throw KafkaCodecException.in(e, codec.name(), version);
+            throw FrameHint.addTo(KafkaCodecException.in(e, codec.name(), version), codec, in);
         }
     }
 

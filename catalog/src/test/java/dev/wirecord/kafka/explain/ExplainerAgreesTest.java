@@ -128,9 +128,11 @@ class ExplainerAgreesTest {
             assertEquals(message.toValue(read.get()), Explained.value(tree));
             return true;
         } catch (MalformedMessageException e) {
-            Failure expected = new Failure(e.fieldPath().orElse(""), e.offset(), e.reason(), e.remaining());
+            // Only a codec adds the hint about its Java API.
+            String reason = e.reason().replaceFirst("; the input seems to be a whole frame .*", "");
+            Failure expected = new Failure(e.fieldPath().orElse(""), e.offset(), reason, e.remaining());
             assertEquals(expected, tree.failure(), e.getMessage());
-            boolean behindTheMessage = e.reason().equals("trailing bytes after the message");
+            boolean behindTheMessage = reason.equals("trailing bytes after the message");
             assertEquals(behindTheMessage, e.fieldPath().isEmpty(), e.getMessage());
             return false;
         }

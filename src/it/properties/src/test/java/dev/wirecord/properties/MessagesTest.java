@@ -44,7 +44,7 @@ class MessagesTest {
         try {
             read = each.measured(bytes.length, () -> codec.decode(bytes));
         } catch (MalformedMessageException e) {
-            assertEquals(e.reason() + " at " + e.offset(), failure(tree), "what the explainer says");
+            assertEquals(failure(e), failure(tree), "what the explainer says");
             return;
         }
         assertEquals("", failure(tree), "what the explainer says");
@@ -65,6 +65,11 @@ class MessagesTest {
                 .filter(node -> node.type().equals("bool") && plain[node.offset()] != 0)
                 .forEach(node -> plain[node.offset()] = 1);
         return plain;
+    }
+
+    /** Omits the hint about the Java API, which only a codec adds. */
+    private static String failure(MalformedMessageException error) {
+        return error.reason().replaceFirst("; the input seems to be a whole frame .*", "") + " at " + error.offset();
     }
 
     private static String failure(MessageTree tree) {
@@ -92,7 +97,7 @@ class MessagesTest {
         try {
             read = each.measured(bytes.length, () -> codec.decode(bytes, ReadProfile.KAFKA, ReadLimits.DEFAULT));
         } catch (MalformedMessageException e) {
-            assertEquals(e.reason() + " at " + e.offset(), failure(tree), "what the explainer says");
+            assertEquals(failure(e), failure(tree), "what the explainer says");
             return;
         }
         assertEquals("", failure(tree), "what the explainer says");
