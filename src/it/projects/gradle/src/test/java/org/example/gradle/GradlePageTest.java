@@ -111,7 +111,7 @@ class GradlePageTest {
 
         project.compile("compileJava");
 
-        assertEquals(output + "\n", project.run("main", "shop.Lookup"));
+        assertEquals(output + "\n", project.run("main", "shop.WholeFrame"));
         assertTrue(Files.readString(folder.resolve("wire.lock")).contains("StockRequest: request 1100, versions 0"));
     }
 
