@@ -18,8 +18,10 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.kafka.group.OffsetCommitKeyCodec;
+import dev.wirecord.kafka.metadata.UnfenceBrokerRecordCodec;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.support.Page;
+import dev.wirecord.type.TaggedFields;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,14 +47,21 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.metadata.RegisterBrokerRecord.BrokerEndpoint;
+import org.apache.kafka.common.metadata.UnfenceBrokerRecord;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.generated.GroupMetadataKey;
 import org.apache.kafka.coordinator.group.generated.LegacyOffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.LegacyOffsetCommitValue;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
+import org.apache.kafka.metadata.MetadataRecordSerde;
+import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -76,21 +85,24 @@ class ExistingFormatsPageTest {
 
     @BeforeAll
     static void compile(@TempDir Path directory) throws IOException {
-        Path source = Files.writeString(
-                directory.resolve("Listings.java"), """
+        Path source = Files.writeString(directory.resolve("Listings.java"), """
                 import dev.wirecord.annotation.*;
                 import dev.wirecord.codec.MessageCodec;
                 import dev.wirecord.kafka.group.*;
-                import dev.wirecord.type.LongText;
+                import dev.wirecord.io.ByteReader;
+                import dev.wirecord.type.*;
                 import java.nio.ByteBuffer;
                 import java.util.*;
 
                 class Listings {
                     @KafkaMessage(type = MessageType.DATA, versions = "0")
                     record Types(@KafkaField(adapter = LongText.class) String text, Map<String, Boolean> map) {}
+                    @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+                    record Endpoint(String name, String host, %s port, short securityProtocol) {}
                     %s
                 }
-                """.formatted(String.join("\n", PAGE.blocks("java"))));
+                """.formatted(
+                Page.matches("`uint16` \\| `(.*)`", PAGE.text()).get(0), String.join("\n", PAGE.blocks("java"))));
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         String path = System.getProperty("java.class.path");
         ToolProvider.getSystemJavaCompiler()
@@ -153,7 +165,49 @@ class ExistingFormatsPageTest {
                 5,
                 "m",
                 1000L,
-                new UUID(3, 4));
+                new UUID(3, 4),
+                TaggedFields.EMPTY);
+    }
+
+    @Test
+    void aRewriteKeepsUndeclaredTags() throws Exception {
+        OffsetCommitValue newer = new OffsetCommitValue().setOffset(42);
+        newer.unknownTaggedFields().add(new RawTaggedField(1, new byte[] {0, 7}));
+        byte[] stored = MessageUtil.toVersionPrefixedBytes((short) 4, newer);
+        MessageCodec<Object> codec = codec("CommittedOffset");
+        assertArrayEquals(stored, codec.encodeWithVersion(codec.decodeWithVersion(stored), 4));
+    }
+
+    @Test
+    void aPortIsAUint16() throws Exception {
+        assertArrayEquals(
+                MessageUtil.toVersionPrefixedBytes((short) 0, new BrokerEndpoint().setPort(50_000)),
+                codec("Endpoint").encodeWithVersion(create("Endpoint", "", "", 50_000, (short) 0), 0));
+    }
+
+    @Test
+    void aMetadataRecordStartsWithThreeVarints() throws Exception {
+        var record = new ApiMessageAndVersion(new UnfenceBrokerRecord().setId(1).setEpoch(9), (short) 0);
+        ObjectSerializationCache cache = new ObjectSerializationCache();
+        ByteBuffer value = ByteBuffer.allocate(MetadataRecordSerde.INSTANCE.recordSize(record, cache));
+        MetadataRecordSerde.INSTANCE.write(record, cache, new ByteBufferAccessor(value));
+        value.flip();
+
+        assertEquals(
+                "UnfenceBrokerRecord: unsupported version; the data has version 264 and this reader supports versions 0."
+                        + " Kafka prefixes a record of the metadata log with three unsigned varints, not with an int16:"
+                        + " the frame version (1), the type id (8 for UnfenceBrokerRecord) and the version."
+                        + " Read them with ByteReader.readUnsignedVarint(), and the rest with at(version).read(..)",
+                assertThrows(
+                                UnsupportedVersionException.class,
+                                () -> UnfenceBrokerRecordCodec.INSTANCE.decodeWithVersion(value))
+                        .getMessage());
+        assertEquals(
+                dev.wirecord.kafka.metadata.UnfenceBrokerRecord.builder()
+                        .id(1)
+                        .epoch(9)
+                        .build(),
+                call("decodeMetadata", UnfenceBrokerRecordCodec.INSTANCE, value));
     }
 
     private static void assertSameBytes(Message kafka, String name, Object... components) throws Exception {
