@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class LowestVersion<T> implements ToIntFunction<T> {
 
     private static final int NO_REFERENCE = -1;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final MessageCodec<T> codec;
     private final int lowest;
@@ -85,8 +86,20 @@ final class LowestVersion<T> implements ToIntFunction<T> {
         try {
             return codec.nextCandidateVersion(value, version, reference);
         } catch (RuntimeException e) {
-            // A null element, or a value that an adapter rejects: encoding reports it with its path.
-            return version + 1;
+            return retry(value, version, reference);
         }
+    }
+
+    /** Repeats a check that has thrown, because a concurrent change, such as a shrinking list, must not raise the version. */
+    private int retry(T value, int version, int reference) {
+        for (int attempt = 2; attempt <= MAX_ATTEMPTS; attempt++) {
+            try {
+                return codec.nextCandidateVersion(value, version, reference);
+            } catch (RuntimeException e) {
+                // A null element, or a value that an adapter rejects, fails every time. Encoding reports it with its
+                // path.
+            }
+        }
+        return version + 1;
     }
 }

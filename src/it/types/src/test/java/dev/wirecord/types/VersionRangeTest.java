@@ -19,7 +19,9 @@ import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -271,5 +273,33 @@ class VersionRangeTest {
     void unknownCasesStayInTheirVersion() {
         assertEquals(0, version(SHAPES, "0+", decode(SHAPES, "0000 01 05 02 01 00 00")));
         assertEquals(1, version(SHAPES, "0+", decode(SHAPES, "0001 01 05 02 01 00 00")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 0", "2, 0", "3, 1"})
+    void aShrinkingListIsCheckedThreeTimesBeforeTheVersionRises(int removals, int expected) {
+        List<Part> parts = new ArrayList<>(Collections.nCopies(1 + removals, new Part(0))) {
+            @Override
+            public Part get(int index) {
+                // As if another thread removed the last element after the call of size().
+                if (index > 0 && index == size() - 1) {
+                    remove(index);
+                }
+                return super.get(index);
+            }
+        };
+        RangeNest nest = new RangeNest(
+                new Part(0),
+                new Part(0),
+                Optional.empty(),
+                parts,
+                new Part[0],
+                Set.of(),
+                Map.of(),
+                new Parts(List.of()),
+                new Shape.Dot(),
+                Set.of(),
+                0L);
+        assertEquals(expected, version(NESTS, "0+", nest));
     }
 }
