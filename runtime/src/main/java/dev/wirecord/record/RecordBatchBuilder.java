@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
  * <p>To drop or change records of existing batches, use {@link Records#filter} and {@link Records#map}.
  *
  * <p>A batch without records is only its header, 61 bytes, and never compressed. Use an instance from one thread at a
- * time.
+ * time. An append that throws leaves the builder unchanged.
  *
  * <p>A gateway that must drop records from a Produce request has to take these steps:
  *
@@ -189,8 +189,16 @@ public final class RecordBatchBuilder extends BatchSettings {
             List<RecordHeader> headers,
             boolean asControl) {
         records.reserve(key, value, headers);
+        int previousDelta = records.lastOffsetDelta();
+        long previousMaxTimestamp = records.maxTimestamp();
         count(delta, timestamp, asControl);
-        records.addLast(timestamp, key, value);
+        try {
+            records.addLast(timestamp, key, value);
+        } catch (RuntimeException | Error e) {
+            // Unlike an array, a buffer can fail to be copied, as when another thread moves its position or limit.
+            records.rollBack(previousDelta, previousMaxTimestamp);
+            throw e;
+        }
         return this;
     }
 

@@ -45,6 +45,16 @@ abstract sealed class RecordTally permits RecordBuffer {
         lastOffsetDelta = (int) delta;
     }
 
+    /** Restores the totals from before the last record, which was counted but could not be written. */
+    final void rollBack(int previousDelta, long previousMaxTimestamp) {
+        offsetsLeftOut -= lastOffsetDelta - (previousDelta + 1);
+        lastOffsetDelta = previousDelta;
+        maxTimestamp = previousMaxTimestamp;
+        if (count() == 0) {
+            clear();
+        }
+    }
+
     private InvalidValueException misplaced(long delta) {
         return new InvalidValueException(
                 "offset delta must be from " + nextDelta() + " to " + Integer.MAX_VALUE + ", but was " + delta);
