@@ -1,5 +1,6 @@
 package dev.wirecord.processor.declaration;
 
+import dev.wirecord.processor.compiler.QualifiedNames;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -48,8 +49,11 @@ final class PlainJavadoc {
                 return value;
             }
         }
-        return Optional.ofNullable(owner.isEmpty() ? null : elements.getTypeElement(owner))
-                .flatMap(holder -> field(holder, name));
+        Optional<TypeElement> qualified =
+                !owner.isEmpty() && elements.getPackageOf(type).isUnnamed()
+                        ? Optional.ofNullable(elements.getTypeElement(owner))
+                        : QualifiedNames.find(elements, null, owner);
+        return qualified.flatMap(holder -> field(holder, name));
     }
 
     private static Optional<Object> field(TypeElement holder, String name) {

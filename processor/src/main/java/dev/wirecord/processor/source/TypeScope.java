@@ -1,5 +1,6 @@
 package dev.wirecord.processor.source;
 
+import dev.wirecord.processor.compiler.QualifiedNames;
 import dev.wirecord.processor.source.SourceName.Context;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ final class TypeScope {
     private final String packagePrefix;
     private final Map<String, String> imports = new HashMap<>();
     private final Map<String, Optional<TypeElement>> types = new HashMap<>();
+    private final Map<String, Optional<TypeElement>> qualifiedTypes = new HashMap<>();
 
     /** Creates the scope of {@code source}, which is in the given package and in the module of {@code origin}. */
     TypeScope(Elements elements, Element origin, String packageName, String source) {
@@ -52,7 +54,10 @@ final class TypeScope {
         List<String> identifiers = name.identifiers();
         Optional<TypeElement> type = Optional.empty();
         for (int length = 2; length <= identifiers.size() && type.isEmpty(); length++) {
-            type = find(String.join(".", identifiers.subList(0, length)))
+            type = qualifiedTypes
+                    .computeIfAbsent(
+                            String.join(".", identifiers.subList(0, length)),
+                            prefix -> QualifiedNames.find(elements, module, prefix))
                     .filter(found -> !found.getNestingKind().isNested());
         }
         return type;
