@@ -1,3 +1,3 @@
 package org.apache.kafka.common;
 
-public enum IsolationLevel { READ_UNCOMMITTED }
+public enum IsolationLevel { READ_UNCOMMITTED; public byte id() { return 0; } }

@@ -18,7 +18,9 @@ class Input {
             @KafkaField(tagged = "40000+", tag = 0) int third,
             //                   ^ [VersionsUnreadable] "40000+" is not a valid version range. Write "0+".
             @KafkaField(flexible = "") String fourth,
-            //                     ^ [VersionsUnreadable] "" is not a valid version range. Write "0-4", "0+", "0" or "none".
+            //                     ^ [VersionsUnreadable] "" is not a valid version range. Remove `flexible` here, because the message's `flexible` applies to all of its fields. Write "none" only for a length that is never compact.
+            @KafkaField(tagged = "true") String fifth,
+            //                   ^ [VersionsUnreadable] "true" is not a valid version range. Remove `tagged`. A new tagged field needs `tag = 1`.
             Entry entry) {}
 
     @KafkaStruct(versions = "5-")

@@ -5,6 +5,7 @@ import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Ranges;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.schema.Versions;
+import org.jspecify.annotations.Nullable;
 
 /** Fixes for tagged fields that preserve the wire format of released versions. */
 final class TagAdvice {
@@ -39,6 +40,40 @@ final class TagAdvice {
                 ? "Then " + raise
                 : "For a new record or to match an existing protocol, write " + from("flexible", written.lowest())
                         + " on the message. If you have released these versions without it, " + raise;
+    }
+
+    /** Explains what to write instead of {@code flexible = "true"} on a field. The message is null if it is unknown. */
+    static String replaceFlexibleFlag(FieldDeclaration field, @Nullable MessageDeclaration message) {
+        String remove = "Remove `flexible` here, because the message's `flexible` applies to all of its fields";
+        if (message != null && flexible(message).isNone()) {
+            return remove + ". " + becomeFlexible(message, Versions.ALL);
+        }
+        return KafkaTypes.isStringOrBytes(field) && !field.tag().written()
+                ? remove + ". Write \"none\" only for a length that is never compact"
+                : remove;
+    }
+
+    /** Explains what to write instead of {@code tagged = "true"}. The message is null if it is unknown. */
+    static String replaceTaggedFlag(FieldDeclaration field, long tag, @Nullable MessageDeclaration message) {
+        String advice = "Remove `tagged`. A new tagged field needs `tag = " + tag + "`";
+        if (message == null) {
+            return advice;
+        }
+        Versions flexible = flexible(message);
+        if (flexible.isNone()) {
+            Versions raised = withNewVersion(message, versions(field).lowest());
+            return advice + ", and " + from("flexible", 0) + " on the message. If you have released these versions"
+                    + " without it, raise the message to \"" + raised + "\" with " + from("flexible", raised.highest())
+                    + ", and also write " + from("versions", raised.highest()) + " on the field";
+        }
+        Versions present =
+                versions(field).intersect(Ranges.read(message.versions()).orElse(Versions.ALL));
+        return flexible.contains(present) ? advice : advice + " and " + from("versions", flexible.lowest());
+    }
+
+    private static Versions flexible(MessageDeclaration message) {
+        // An invalid range gets its own error.
+        return Ranges.read(message.flexible()).orElse(Versions.ALL);
     }
 
     /** Explains how to move a tag into the flexible versions. */

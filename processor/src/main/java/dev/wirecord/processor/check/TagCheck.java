@@ -43,12 +43,7 @@ final class TagCheck implements MessageCheck {
     private static void checkNumbers(
             StructDeclaration struct, MessageDeclaration message, boolean allowsGaps, Diagnostics diagnostics) {
         SortedMap<Integer, FieldDeclaration> taken = new TreeMap<>();
-        AtomicLong next = new AtomicLong(nextTag(struct));
-        ToLongFunction<FieldDeclaration> free = field -> message.isEvent()
-                ? DerivedTags.unused(
-                        field,
-                        struct.fields().stream().mapToInt(other -> other.tag().value()))
-                : next.getAndIncrement();
+        ToLongFunction<FieldDeclaration> free = freeTags(struct, message.isEvent());
         // Retired fields first, so that a reused tag is reported at the new field.
         List<FieldDeclaration> fields = struct.fields().stream()
                 .sorted(Comparator.comparing(field -> !struct.retired().contains(field)))
@@ -84,6 +79,16 @@ final class TagCheck implements MessageCheck {
         if (!allowsGaps) {
             checkGaps(struct, taken.headMap(Tags.FIRST_SPARSE), diagnostics);
         }
+    }
+
+    /** Returns a function that gives each new tagged field of the struct another unused tag. */
+    static ToLongFunction<FieldDeclaration> freeTags(StructDeclaration struct, boolean isEvent) {
+        AtomicLong next = new AtomicLong(nextTag(struct));
+        return field -> isEvent
+                ? DerivedTags.unused(
+                        field,
+                        struct.fields().stream().mapToInt(other -> other.tag().value()))
+                : next.getAndIncrement();
     }
 
     /** Reports each tag above a gap, with the nearest gap below it. */

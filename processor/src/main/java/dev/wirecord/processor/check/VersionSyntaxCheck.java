@@ -9,7 +9,9 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.schema.Versions;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Every range can be read; the message's has an end or is empty, and its flexible versions have no end. */
 final class VersionSyntaxCheck implements MessageCheck {
@@ -28,19 +30,41 @@ final class VersionSyntaxCheck implements MessageCheck {
     public void check(MessageDeclaration message, Diagnostics diagnostics) {
         checkMessage(message, diagnostics);
         for (StructDeclaration struct : Structs.of(message)) {
-            check(struct, diagnostics);
+            check(struct, message, diagnostics);
         }
     }
 
-    static void check(StructDeclaration struct, Diagnostics diagnostics) {
+    /** Checks a struct of {@code message}, which is null for a struct that is checked on its own. */
+    static void check(StructDeclaration struct, @Nullable MessageDeclaration message, Diagnostics diagnostics) {
+        ToLongFunction<FieldDeclaration> freeTags = TagCheck.freeTags(struct, message != null && message.isEvent());
         requireReadable(struct.versions(), Form.ANY, diagnostics);
         for (FieldDeclaration field : struct.fields()) {
             Form form = field.tag().written() ? Form.OPEN : Form.ANY;
-            requireReadable(field.versions(), form, diagnostics);
+            // Without `versions`, a field has those of `tagged`.
+            if (!field.versions().equals(field.tagged())) {
+                requireReadable(field.versions(), form, diagnostics);
+            }
             requireReadable(field.nullable(), form, diagnostics);
-            requireReadable(field.flexible(), form, diagnostics);
-            requireReadable(field.tagged(), form, diagnostics);
+            if (isFlag(field.flexible())) {
+                report(field.flexible(), TagAdvice.replaceFlexibleFlag(field, message), diagnostics);
+            } else {
+                requireReadable(field.flexible(), form, diagnostics);
+            }
+            // In a schema file, a tag requires `taggedVersions`.
+            if (isFlag(field.tagged()) && struct.element() != null) {
+                long tag = field.tag().written() ? field.tag().value() : freeTags.applyAsLong(field);
+                report(field.tagged(), TagAdvice.replaceTaggedFlag(field, tag, message), diagnostics);
+            } else {
+                requireReadable(field.tagged(), Form.OPEN, diagnostics);
+            }
         }
+    }
+
+    /** Returns whether an invalid range has no version in it, like {@code "true"}. */
+    private static boolean isFlag(Located<String> text) {
+        return text.written()
+                && Ranges.read(text).isEmpty()
+                && text.value().chars().noneMatch(Character::isDigit);
     }
 
     private static void checkMessage(MessageDeclaration message, Diagnostics diagnostics) {
@@ -68,9 +92,12 @@ final class VersionSyntaxCheck implements MessageCheck {
     private static void requireReadable(Located<String> text, Form form, Diagnostics diagnostics) {
         // What is missing although it is required has been reported as that.
         if (text.written() && Ranges.read(text).isEmpty()) {
-            diagnostics.report(
-                    text.anchor(), Problem.VERSIONS_UNREADABLE, text.value(), suggestion(text.value(), form));
+            report(text, "Write \"" + suggestion(text.value(), form) + "\"", diagnostics);
         }
+    }
+
+    private static void report(Located<String> text, String advice, Diagnostics diagnostics) {
+        diagnostics.report(text.anchor(), Problem.VERSIONS_UNREADABLE, text.value(), advice);
     }
 
     /** Returns the accepted forms, filled with the numbers that were written. */

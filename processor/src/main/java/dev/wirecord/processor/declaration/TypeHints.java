@@ -3,7 +3,9 @@ package dev.wirecord.processor.declaration;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.JsonConversion;
 import java.util.Optional;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
@@ -29,9 +31,22 @@ final class TypeHints {
         if (qualified.equals(KAFKA_PACKAGE + "protocol.Errors")) {
             return Optional.of("dev.wirecord.conversation.KafkaError");
         }
-        return qualified.startsWith(KAFKA_PACKAGE)
-                ? Optional.of(ADAPTER + " that converts it to its code")
-                : Optional.empty();
+        if (!qualified.startsWith(KAFKA_PACKAGE)) {
+            return Optional.empty();
+        }
+        boolean hasCode = type.getEnclosedElements().stream().anyMatch(TypeHints::isCode);
+        return Optional.of(ADAPTER + " that converts it to its " + (hasCode ? "code" : "`toString()`"));
+    }
+
+    /** Returns whether a member exposes a primitive value of each constant, as {@code id} and {@code code()} do. */
+    private static boolean isCode(Element member) {
+        TypeMirror value = member instanceof ExecutableElement method
+                        && method.getParameters().isEmpty()
+                ? method.getReturnType()
+                : member.asType();
+        return value.getKind().isPrimitive()
+                && member.getModifiers().contains(Modifier.PUBLIC)
+                && !member.getModifiers().contains(Modifier.STATIC);
     }
 
     static String forType(TypeMirror type) {

@@ -55,7 +55,7 @@ public enum Problem implements ProblemType {
     API_INCOMPLETE("API %s has a %s, but no %s. Add the schema of the %3$s, or list that of the %2$s in `resources`."),
     REQUEST_ONLY("`%s` applies only to a REQUEST, but the type of this message is %s. Remove it."),
 
-    VERSIONS_UNREADABLE("\"%s\" is not a valid version range. Write \"%s\"."),
+    VERSIONS_UNREADABLE("\"%s\" is not a valid version range. %s."),
     MESSAGE_VERSIONS_OPEN(
             "The versions of a message must have an upper bound, but were \"%s\". End them at the highest version that you implement, as in \"%s\"."),
     FLEXIBLE_BOUNDED("`flexible` must be open-ended, but was \"%s\". Write \"%s\"."),
@@ -121,7 +121,7 @@ public enum Problem implements ProblemType {
             "@KafkaField works only on fields that are stored, but %s is %s. Remove the annotation, or move it to a component or an instance field."),
     FIELD_WITHOUT_MESSAGE(
             Kind.NOTE,
-            "%s has @KafkaField, but no codec is generated, because this module has no message or event. Add @KafkaMessage or @KafkaEvent to the outermost record, or @KafkaStruct if the message is in another module."),
+            "%s has @KafkaField, but no codec is generated, because this module has no message or event. Add @KafkaMessage or @KafkaEvent to the outermost record, or @KafkaStruct if the message is in another module. If a record is valid only within its message or event, as with its `adapters`, write `@SuppressWarnings(\"wirecord\")` on each record with @KafkaField instead."),
 
     SCHEMA_CLASSES_STALE(
             "The records of package %s cannot be imported again, because javac has already loaded their old class files, and would mix the two. Clean the build, as with `mvn clean` or IntelliJ IDEA's \"Rebuild Project\". If a jar on the class path has these classes, remove it or rename the package."),

@@ -9,7 +9,7 @@ public enum TypeProblem implements ProblemType {
     ENUM_EMPTY("Enum %s has no constant that can be written. Add one without @KafkaUnknown."),
     ENUM_FROM_KAFKA(
             Kind.NOTE,
-            "Kafka's enum %s is encoded as a string with the constant's name, not as a numeric code. To match Kafka's protocol, use %s. If the field was released as a string or should be one, write `@SuppressWarnings(\"wirecord\")` on it."),
+            "Kafka's enum %s is encoded as a string with the constant's name. To match Kafka's protocol, use %s. If the field was released with these names or should have them, write `@SuppressWarnings(\"wirecord\")` on it."),
     ENUM_NAME("%s cannot be stored as \"%s\", because %s. Write another name in @KafkaName."),
     ENUM_WIDTH("An enum cannot be encoded as %s. Write `type = byte.class`, `short.class` or `int.class`."),
     CODE_MISSING("%s has no code. Write `@KafkaCode(%s)`."),
