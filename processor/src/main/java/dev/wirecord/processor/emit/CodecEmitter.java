@@ -14,8 +14,11 @@ import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import javax.lang.model.element.Modifier;
@@ -27,6 +30,7 @@ public final class CodecEmitter {
     private final MethodNames names;
     private final List<VersionSpan> spans;
     private final MethodBody.VersionTakers takers = new MethodBody.VersionTakers();
+    private final Map<Versions, StructArrays> arraysOfSpans = new HashMap<>();
     private final ScalarLists scalarLists = new ScalarLists();
     private final Accessors accessors;
     private final RepresentableEmitter representable;
@@ -49,6 +53,7 @@ public final class CodecEmitter {
         ClassName codec = message.codecName();
         DefaultStructEmitter defaults = new DefaultStructEmitter(message);
         List<MethodSpec> methods = structMethods();
+        SplitClass split = new SplitClass(message);
         return TypeSpec.classBuilder(codec)
                 .addJavadoc(javadoc())
                 .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
@@ -66,16 +71,17 @@ public final class CodecEmitter {
                 .addMethod(read())
                 .addMethod(write())
                 .addMethods(new FixedSizeEmitter(message, spans, accessors).methods())
-                .addMethods(methods)
-                .addMethods(new VersionChoiceEmitter(message, spans, names, accessors).methods())
+                .addMethods(split.delegate(methods))
+                .addMethods(split.delegate(new VersionChoiceEmitter(message, spans, names, accessors).methods()))
                 .addMethods(scalarLists.methods())
-                .addMethods(defaults.methods(names, accessors))
-                .addMethods(Instances.factories(message.structs(), accessors::isSet))
+                .addMethods(split.delegate(defaults.methods(names, accessors)))
+                .addMethods(split.delegate(Instances.factories(message.structs(), accessors::isSet)))
                 .addMethods(accessors.methods())
                 .addMethods(Instances.accessors(message.structs()))
                 .addFields(accessors.tables().fields())
                 .addTypes(SyntheticRecordEmitter.emit(message))
-                .addMethod(SchemaEmitter.emit(message));
+                .addMethod(SchemaEmitter.emit(message, split))
+                .addTypes(split.classes());
     }
 
     private List<FieldSpec> fingerprint() {
@@ -201,7 +207,7 @@ public final class CodecEmitter {
     }
 
     private List<MethodSpec> spanMethods(StructModel struct, VersionSpan span) {
-        StructArrays arrays = new StructArrays(message, span);
+        StructArrays arrays = arraysOfSpans.computeIfAbsent(span.versions(), any -> new StructArrays(message, span));
         ReadEmitter reads = new ReadEmitter(names, accessors, takers, span, arrays);
         WriteEmitter writes = new WriteEmitter(names, accessors, takers, span, arrays, scalarLists, representable);
         // Made last and put first: the methods for arrays call those for one struct.

@@ -5,6 +5,7 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.conversion.CodeScope;
 import dev.wirecord.processor.conversion.NamedEnumConversion;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,10 +49,18 @@ final class HelperMethods implements CodeScope {
             if (taken.add(name)) {
                 methods.put(name, named);
             }
-            if (named.equals(methods.get(name))) {
+            MethodSpec existing = methods.get(name);
+            // The types come first, because equals prints both methods.
+            if (existing != null && types(existing).equals(types(named)) && existing.equals(named)) {
                 return name;
             }
         }
+    }
+
+    private static List<TypeName> types(MethodSpec method) {
+        List<TypeName> types = new ArrayList<>(List.of(method.returnType()));
+        method.parameters().forEach(parameter -> types.add(parameter.type()));
+        return types;
     }
 
     @Override

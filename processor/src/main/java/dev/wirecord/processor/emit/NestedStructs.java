@@ -35,6 +35,9 @@ final class NestedStructs {
 
     static final String NEXT_VERSION = "version + 1";
 
+    // A case takes up to 40 bytes, and one method checks up to 50 fields.
+    private static final int MAX_INLINE_CASES = 30;
+
     private final Checks checks;
     private final Accessors accessors;
     private final Set<String> locals;
@@ -98,7 +101,7 @@ final class NestedStructs {
                             .build();
         }
         if (conversion instanceof SealedConversion sealed) {
-            return cases(sealed, struct, value);
+            return hasOwnMethod(sealed) ? checkRecord(struct, value) : cases(sealed, struct, value);
         }
         if (!isArray) {
             return checkRecord(struct, value);
@@ -147,7 +150,13 @@ final class NestedStructs {
         return collection instanceof ArrayConversion array ? array.element() : collection;
     }
 
-    private CodeBlock cases(SealedConversion sealed, StructModel union, CodeBlock value) {
+    /** Returns whether the switch over the cases is too large to repeat for each field of the sealed type. */
+    static boolean hasOwnMethod(SealedConversion sealed) {
+        return sealed.cases().size() > MAX_INLINE_CASES;
+    }
+
+    /** Emits the check of a sealed type's value. */
+    CodeBlock cases(SealedConversion sealed, StructModel union, CodeBlock value) {
         String local = local("union");
         CodeBlock.Builder code = CodeBlock.builder().addStatement("var $N = $L", local, value);
         List<FieldModel> checked = union.fields().stream()

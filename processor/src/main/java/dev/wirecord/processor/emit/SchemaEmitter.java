@@ -1,5 +1,6 @@
 package dev.wirecord.processor.emit;
 
+import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import dev.wirecord.processor.model.FieldModel;
@@ -19,11 +20,18 @@ final class SchemaEmitter {
 
     private SchemaEmitter() {}
 
-    static MethodSpec emit(MessageModel message) {
+    static MethodSpec emit(MessageModel message, SplitClass split) {
         MethodSpec.Builder method = MethodSpec.methodBuilder("createSchema")
                 .addAnnotation(Override.class)
                 .addModifiers(Modifier.PROTECTED)
                 .returns(RuntimeNames.MESSAGE_SCHEMA);
+        Map<StructModel, String> locals =
+                split.isNeeded() ? addArray(message, split, method) : addVariables(message, method);
+        return method.addStatement("return $L", message(message, locals)).build();
+    }
+
+    /** Creates each struct in a local variable, and returns their names. */
+    private static Map<StructModel, String> addVariables(MessageModel message, MethodSpec.Builder method) {
         UniqueNames scope = new UniqueNames(List.of(), "Struct");
         Map<StructModel, String> locals = new HashMap<>();
         for (StructModel struct : message.schemaStructs()) {
@@ -31,7 +39,25 @@ final class SchemaEmitter {
             locals.put(struct, name);
             method.addStatement("$T $N = $L", RuntimeNames.STRUCT_SCHEMA, name, struct(struct, locals));
         }
-        return method.addStatement("return $L", message(message, locals)).build();
+        return locals;
+    }
+
+    /** Creates each struct in its own method, and returns the array elements in which they are stored. */
+    private static Map<StructModel, String> addArray(
+            MessageModel message, SplitClass split, MethodSpec.Builder method) {
+        List<StructModel> structs = message.schemaStructs();
+        Map<StructModel, String> elements = new HashMap<>();
+        method.addStatement("$1T[] structs = new $1T[$2L]", RuntimeNames.STRUCT_SCHEMA, structs.size());
+        for (StructModel struct : structs) {
+            String element = "structs[" + elements.size() + "]";
+            elements.put(struct, element);
+            method.addStatement(split.move(MethodSpec.methodBuilder("createStruct")
+                    .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
+                    .addParameter(ArrayTypeName.of(RuntimeNames.STRUCT_SCHEMA), "structs")
+                    .addStatement("$L = $L", element, struct(struct, elements))
+                    .build()));
+        }
+        return elements;
     }
 
     private static CodeBlock message(MessageModel model, Map<StructModel, String> locals) {

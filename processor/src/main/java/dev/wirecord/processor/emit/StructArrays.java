@@ -10,7 +10,11 @@ import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.model.VersionSpan;
 import dev.wirecord.schema.MinimumSizes;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The arrays of structs in the versions of one span. All arrays of a struct share a read and a write method. */
@@ -18,10 +22,19 @@ final class StructArrays {
 
     private final MessageModel message;
     private final VersionSpan span;
+    private final Map<StructModel, Set<StructModel>> owners = new HashMap<>();
 
     StructArrays(MessageModel message, VersionSpan span) {
         this.message = message;
         this.span = span;
+        for (StructModel owner : message.structs()) {
+            for (FieldModel field : owner.fields()) {
+                if (field.struct() != null) {
+                    owners.computeIfAbsent(field.struct(), any -> new LinkedHashSet<>())
+                            .add(owner);
+                }
+            }
+        }
     }
 
     /** Whether there is an array of the struct. */
@@ -43,7 +56,7 @@ final class StructArrays {
 
     /** Returns the forms that arrays of the struct have. */
     List<ArrayForm> forms(StructModel struct) {
-        return message.structs().stream()
+        return owners.getOrDefault(struct, Set.of()).stream()
                 .flatMap(owner -> fields(owner, struct)
                         .filter(FieldModel::isArray)
                         .map(field -> new ArrayForm(span.isFlexible(owner), field.isStructSet())))
@@ -97,7 +110,7 @@ final class StructArrays {
 
     /** The fields that hold the struct, or arrays of it. */
     private List<FieldModel> fields(StructModel struct) {
-        return message.structs().stream()
+        return owners.getOrDefault(struct, Set.of()).stream()
                 .flatMap(owner -> fields(owner, struct))
                 .toList();
     }

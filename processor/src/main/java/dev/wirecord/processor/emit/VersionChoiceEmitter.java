@@ -3,6 +3,7 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.conversion.SealedConversion;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
@@ -59,6 +60,13 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
             // NestedStructs looks into the Java values of synthetic structs, which would be expensive to create.
             if (!checked.isEmpty() && !struct.synthetic()) {
                 methods.add(0, method(struct, versions));
+            } else if (!checked.isEmpty()
+                    && struct.direct() instanceof SealedConversion sealed
+                    && NestedStructs.hasOwnMethod(sealed)) {
+                MethodBody body = new MethodBody(new MethodBody.VersionTakers(), versions);
+                body.add(new NestedStructs(this, accessors, new HashSet<>(), OptionalInt.empty())
+                        .cases(sealed, struct, CodeBlock.of("value")));
+                methods.add(0, toMethod(body, struct, sealed.javaType()));
             }
         }
         if (!isChecked(message.body())) {
@@ -116,8 +124,12 @@ final class VersionChoiceEmitter implements NestedStructs.Checks {
                         .toStatements());
             }
         });
+        return toMethod(body, struct, struct.className());
+    }
+
+    private MethodSpec toMethod(MethodBody body, StructModel struct, TypeName type) {
         body.statement("return $N", body.version());
-        MethodSpec method = body.toMethod(names.nextCandidate(struct), TypeName.INT, struct.className(), "value");
+        MethodSpec method = body.toMethod(names.nextCandidate(struct), TypeName.INT, type, "value");
         return referenceTakers.contains(struct)
                 ? method.toBuilder().addParameter(TypeName.INT, "reference").build()
                 : method;
