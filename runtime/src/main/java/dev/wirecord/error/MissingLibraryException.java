@@ -20,9 +20,14 @@ public final class MissingLibraryException extends KafkaCodecException {
      */
     public MissingLibraryException(String compression, String artifact, String module, Throwable cause) {
         super("The library for " + compression + " cannot be loaded. Add the dependency " + artifact
-                + ", and on the module path \"requires " + module + "\".");
+                + ", and on the module path \"requires " + module + "\"." + describe(cause));
         initCause(cause);
         this.artifact = artifact;
+    }
+
+    private static String describe(Throwable error) {
+        // The error of a failed class initializer has the reason only in its own cause.
+        return error == null ? "" : " Cause: " + (error.getCause() == null ? error : error.getCause());
     }
 
     /** The library's group and artifact id, as in {@code org.xerial.snappy:snappy-java}. */

@@ -35,9 +35,10 @@ class MissingLibraryTest {
                         error.getClass().getName());
                 assertTrue(
                         error.getMessage()
-                                .endsWith(" cannot be loaded. Add the dependency " + artifact
-                                        + ", and on the module path \"requires " + module + "\"."),
+                                .contains(" cannot be loaded. Add the dependency " + artifact
+                                        + ", and on the module path \"requires " + module + "\". Cause: "),
                         error::getMessage);
+                assertTrue(error.getMessage().matches(".* Cause: .*(ClassNotFound|NoClassDef).*"), error::getMessage);
             }
         }
     }
