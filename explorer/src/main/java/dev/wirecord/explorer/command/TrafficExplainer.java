@@ -16,6 +16,7 @@ import dev.wirecord.explorer.conversation.SavedConversation;
 import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.EventLog;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
+import dev.wirecord.explorer.inspect.InternalEvents;
 import dev.wirecord.explorer.summary.Summarizer;
 import dev.wirecord.explorer.summary.Summary;
 import dev.wirecord.explorer.summary.SummaryJson;
@@ -128,7 +129,7 @@ final class TrafficExplainer {
                 context.add(event);
             }
             // A disconnect after acks=0 may be an idle timeout, so it is neither listed nor counted.
-            if (!event.isAcksZeroDisconnect()
+            if (!InternalEvents.isAcksZeroDisconnect(event)
                     && (events.add(event) || selector.filter().namesBrokerOf(event))) {
                 warner.accept(event);
             }

@@ -2,6 +2,7 @@ package dev.wirecord.explorer.findings;
 
 import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.DecodedExchange;
+import dev.wirecord.explorer.inspect.InternalEvents;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class Diagnoser {
 
     /** Adds a connection event. */
     public void add(ConnectionEvent event) {
-        if (event.isAcksZeroDisconnect()) {
+        if (InternalEvents.isAcksZeroDisconnect(event)) {
             disconnects.addAcksZeroDisconnect(event);
             return;
         }

@@ -33,11 +33,6 @@ public record ConnectionEvent(
                 .replace("tls", "TLS");
     }
 
-    /** Returns whether the broker closed or reset the connection after a Produce request with acks=0. */
-    public boolean isAcksZeroDisconnect() {
-        return kind.equals("CLOSED_BY_BROKER");
-    }
-
     /** Returns the connection and the message, escaped. */
     public String text() {
         return VisibleText.of(client + " -> " + broker + ": " + message);
