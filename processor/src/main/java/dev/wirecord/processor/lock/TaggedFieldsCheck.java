@@ -6,7 +6,6 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import java.util.List;
 import java.util.function.Predicate;
-import javax.lang.model.element.Element;
 
 /**
  * Finds the records and classes of an event that have lost their {@code TaggedFields}. The lock never drops
@@ -15,10 +14,10 @@ import javax.lang.model.element.Element;
 final class TaggedFieldsCheck {
 
     private final StructDeclaration event;
-    private final Predicate<Element> isCompiled;
+    private final Predicate<StructDeclaration> isCompiled;
     private final Diagnostics diagnostics;
 
-    TaggedFieldsCheck(StructDeclaration event, Predicate<Element> isCompiled, Diagnostics diagnostics) {
+    TaggedFieldsCheck(StructDeclaration event, Predicate<StructDeclaration> isCompiled, Diagnostics diagnostics) {
         this.event = event;
         this.isCompiled = isCompiled;
         this.diagnostics = diagnostics;
@@ -50,7 +49,7 @@ final class TaggedFieldsCheck {
 
     private void report(StructDeclaration struct) {
         // A class file has no @SuppressWarnings, so the event gets the note for a library's type.
-        StructDeclaration owner = isCompiled.test(struct.anchor().element()) ? struct : event;
+        StructDeclaration owner = isCompiled.test(struct) ? struct : event;
         diagnostics.report(
                 owner.anchor(),
                 TypeProblem.TAGGED_FIELDS_REMOVED,

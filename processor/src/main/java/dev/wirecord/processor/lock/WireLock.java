@@ -3,6 +3,7 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.processor.compiler.Initializer;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
+import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
@@ -19,7 +20,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import javax.lang.model.element.Element;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,9 +169,9 @@ public final class WireLock {
     /**
      * Prints a note for each type of an added event that no longer keeps unknown tags.
      *
-     * @param isCompiled tests whether an element has its source in this compilation
+     * @param isCompiled tests whether a struct has its source in this compilation
      */
-    public void noteRemovedTaggedFields(MessageDeclaration declaration, Predicate<Element> isCompiled) {
+    public void noteRemovedTaggedFields(MessageDeclaration declaration, Predicate<StructDeclaration> isCompiled) {
         LockedMessage block = updated.get(declaration.body().className().canonicalName());
         if (block != null && block.isEvent() && declaration.copyOf().isEmpty()) {
             new TaggedFieldsCheck(declaration.body(), isCompiled, diagnostics).check(block);

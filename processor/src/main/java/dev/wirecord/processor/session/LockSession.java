@@ -103,7 +103,9 @@ public final class LockSession {
                     .isPresent();
             messages.forEach(message -> found.followKey(message.model(), keepsBlock));
             addStableVersions(found, messages, earlier);
-            messages.forEach(message -> found.noteRemovedTaggedFields(message.declaration(), compiled::hasPartOf));
+            messages.forEach(message -> found.noteRemovedTaggedFields(
+                    message.declaration(),
+                    struct -> compiled.hasPartOf(struct.anchor().element())));
             found.noteMoved(record ->
                     output.isElsewhere(record, compiled) && message(record).isPresent());
         } else if (!output.isOfTests()) {
