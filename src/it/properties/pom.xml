@@ -45,6 +45,11 @@
     </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-serde</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-testing</artifactId>
       <scope>test</scope>
     </dependency>

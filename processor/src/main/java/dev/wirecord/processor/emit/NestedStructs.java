@@ -35,9 +35,6 @@ final class NestedStructs {
 
     static final String NEXT_VERSION = "version + 1";
 
-    // A case takes up to 40 bytes, and one method checks up to 50 fields.
-    private static final int MAX_INLINE_CASES = 30;
-
     private final Checks checks;
     private final Accessors accessors;
     private final Set<String> locals;
@@ -152,7 +149,7 @@ final class NestedStructs {
 
     /** Returns whether the switch over the cases is too large to repeat for each field of the sealed type. */
     static boolean hasOwnMethod(SealedConversion sealed) {
-        return sealed.cases().size() > MAX_INLINE_CASES;
+        return sealed.cases().size() > SizeThresholds.maxInlineCases;
     }
 
     /** Emits the check of a sealed type's value. */

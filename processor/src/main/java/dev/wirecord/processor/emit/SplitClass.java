@@ -16,8 +16,6 @@ import javax.lang.model.element.Modifier;
 /** Moves the code of a large message into nested classes of its codec, each of which has its own constant pool. */
 final class SplitClass {
 
-    // A field or struct takes up to 70 of the 65,535 bytes of createSchema, and fewer of a class's 65,535 constants.
-    private static final int MAX_UNSPLIT_ENTRIES = 800;
     private static final int METHODS_PER_CLASS = 32;
 
     private final ClassName codec;
@@ -30,7 +28,7 @@ final class SplitClass {
                 .mapToInt(struct -> 1 + struct.schemaFields().size())
                 .sum();
         this.codec = message.codecName();
-        this.isNeeded = entries > MAX_UNSPLIT_ENTRIES;
+        this.isNeeded = entries > SizeThresholds.maxUnsplitEntries;
     }
 
     boolean isNeeded() {

@@ -31,6 +31,10 @@ final class Case {
         this.random = new Random(new SplittableRandom(seed).nextLong());
     }
 
+    long seed() {
+        return seed;
+    }
+
     /** Chance, the same for the same seed. */
     Random random() {
         return random;

@@ -6,6 +6,7 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.json.WirecordJson;
 import dev.wirecord.json.internal.SchemaText;
+import dev.wirecord.processor.emit.SplitCodecs;
 import dev.wirecord.properties.ClassName.Location;
 import dev.wirecord.properties.DeclarationSource.Identity;
 import dev.wirecord.properties.DeclarationValues.Extra;
@@ -30,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Generates random messages and events with awkward names, and round-trips random values in binary and JSON. It also
  * prints events as random class hierarchies, which must have the schemas and bytes of their records, and as events by
- * name, which must have the bytes of their tags and boxes. {@code EvolutionTest} edits both too.
+ * name, which must have the bytes of their tags and boxes. {@code EvolutionTest} edits both too. Every other seed gets
+ * the split codecs of large messages.
  *
  * <p>It takes {@code -Dproperties.seconds} and {@code -Dproperties.seed}; a failure prints the seed and the source. Add
  * a new Java type to {@code Scalar} or {@code JavaType}, and to {@code Meanings} and {@code Leaves}.
@@ -50,7 +52,9 @@ class DeclarationsTest {
     void randomDeclarationsCompileAndRoundTrip() {
         Cases.check(COMPILATIONS, each -> {
             List<Declaration> declarations = RandomDeclarations.generate(each.random(), DECLARATIONS_PER_COMPILATION);
-            try (URLClassLoader loader = compile(declarations, each)) {
+            try (URLClassLoader loader = each.seed() % 2 == 0
+                    ? SplitCodecs.compile(() -> compile(declarations, each))
+                    : compile(declarations, each)) {
                 JavaObjects objects = new JavaObjects(loader);
                 for (Declaration declaration : declarations) {
                     each.input("the source", new DeclarationSource(declaration).toString());
@@ -69,8 +73,7 @@ class DeclarationsTest {
                             .map(NameOrder::of)
                             .toList();
             try (URLClassLoader records = compile(events, each);
-                    URLClassLoader classes = CompiledDeclarations.compileClasses(
-                            events.stream().map(DeclarationSource::withClasses).toList(), folder)) {
+                    URLClassLoader classes = compileClasses(events, each)) {
                 for (Declaration event : events) {
                     each.input(
                             "the source", DeclarationSource.withClasses(event).toString());
@@ -131,6 +134,14 @@ class DeclarationsTest {
             }
         }
         return encodings;
+    }
+
+    private URLClassLoader compileClasses(List<Declaration> events, Case each) throws Exception {
+        List<DeclarationSource> sources =
+                events.stream().map(DeclarationSource::withClasses).toList();
+        return each.seed() % 2 == 1
+                ? SplitCodecs.compile(() -> CompiledDeclarations.compileClasses(sources, folder))
+                : CompiledDeclarations.compileClasses(sources, folder);
     }
 
     private URLClassLoader compile(List<Declaration> declarations, Case each) throws IOException {
