@@ -3,6 +3,7 @@ package dev.wirecord.processor.incremental;
 import static java.util.Objects.requireNonNull;
 
 import dev.wirecord.processor.compilation.CompiledTypes;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
+import javax.tools.FileObject;
 import javax.tools.StandardLocation;
 
 /**
@@ -65,7 +67,10 @@ public final class ClassOutput {
     /** Returns when a file in an output location was last modified, or 0 if it does not exist. */
     public static long lastModified(ProcessingEnvironment environment, StandardLocation location, String path) {
         try {
-            return environment.getFiler().getResource(location, "", path).getLastModified();
+            FileObject file = environment.getFiler().getResource(location, "", path);
+            long time = file.getLastModified();
+            // On JDK 17, IntelliJ's builder reports 0 for every output file.
+            return time == 0 && "file".equals(file.toUri().getScheme()) ? new File(file.toUri()).lastModified() : time;
         } catch (IOException | IllegalArgumentException e) {
             // Eclipse's compiler finds only what exists, and javac rejects some characters of class names in a path.
             return 0;
