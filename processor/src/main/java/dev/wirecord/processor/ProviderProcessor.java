@@ -1,5 +1,6 @@
 package dev.wirecord.processor;
 
+import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compilation.InternalErrors;
 import dev.wirecord.processor.compilation.ListedMessage;
@@ -10,6 +11,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.incremental.ClassOutput;
 import dev.wirecord.processor.incremental.MessageIndex;
+import dev.wirecord.processor.incremental.RemovedMessages;
 import dev.wirecord.processor.incremental.StaleCodecs;
 import dev.wirecord.processor.provider.DistinctKeys;
 import dev.wirecord.processor.provider.ProviderWriter;
@@ -51,6 +53,8 @@ public final class ProviderProcessor extends AbstractProcessor {
     private final Reporter reporter = new Reporter(compiled::hasPartOf);
     private ClassOutput output;
     private MessageIndex index;
+    private RemovedMessages removed;
+    private boolean isRenewed;
     private LockSession lock;
     private ExportSession export;
     private ProviderWriter providers;
@@ -112,9 +116,11 @@ public final class ProviderProcessor extends AbstractProcessor {
     private void processRound(RoundEnvironment round) {
         compiled.add(round);
         int before = messages.size();
-        if (lock == null) {
+        boolean isFirst = lock == null;
+        if (isFirst) {
             output = new ClassOutput(processingEnv, ProviderProcessor.class);
             index = new MessageIndex(processingEnv, output);
+            removed = new RemovedMessages(processingEnv, compiled, output, index);
             messages.addAll(MessagePipeline.findStale(processingEnv, compiled, output));
             lock = new LockSession(processingEnv, compiled, reporter);
             export = new ExportSession(processingEnv, compiled, reporter);
@@ -123,12 +129,20 @@ public final class ProviderProcessor extends AbstractProcessor {
         }
         lock.add(round);
         export.add(round);
+        removed.add(round);
         MessageAnnotations.ALL.stream()
                 .flatMap(annotation -> round.getElementsAnnotatedWith(annotation).stream())
                 .map(Element::toString)
                 // Records in compact source files cannot be looked up by name; CodecProcessor reports them.
                 .filter(name -> elements().getTypeElement(name) != null)
                 .forEach(messages::add);
+        // Messages get a new provider anyway, and so do schemas, whose messages come with the next round.
+        if (isFirst
+                && removed.exist()
+                && messages.isEmpty()
+                && round.getElementsAnnotatedWith(KafkaSchemas.class).isEmpty()) {
+            renewProvider();
+        }
         // New messages may bring more with the next round, and codecs written in this one are seen in the next. What is
         // written in the round after that is still compiled by javac, in the last it is not. A message that comes later
         // yet gets a provider beside the first.
@@ -161,27 +175,43 @@ public final class ProviderProcessor extends AbstractProcessor {
         Diagnostics diagnostics = new Diagnostics();
         MessagePipeline.checkTogether(complete, diagnostics);
         List<ListedMessage> earlier = earlier(complete);
+        DistinctKeys.checkEarlier(complete, earlier, diagnostics);
         lock.check(complete, earlier, output, diagnostics);
         export.check(complete, earlier, output, diagnostics);
         print(diagnostics);
         List<ListedMessage> added = complete.stream()
-                .filter(message -> !listed.contains(message.type().toString()))
+                .filter(message -> !provided.contains(message.type().toString()))
                 .toList();
         if (added.isEmpty() || !reporter.isClean()) {
             return;
         }
-        List<ListedMessage> all = providers.written().isEmpty() ? sorted(added, earlier) : added;
-        if (providers.write(all, added.get(0).type())) {
+        provide(
+                providers.written().isEmpty() ? sorted(added, earlier) : added,
+                added.get(0).type());
+    }
+
+    /** Replaces a provider that lists removed messages, but only if the compiler sees all others. */
+    private void renewProvider() {
+        List<ListedMessage> remaining = earlier(List.of());
+        isRenewed = remaining.size() == removed.remainingCount();
+        if (isRenewed && !remaining.isEmpty()) {
+            provide(remaining, remaining.get(0).type());
+        }
+    }
+
+    private void provide(List<ListedMessage> all, TypeElement anchor) {
+        if (providers.write(all, anchor)) {
             all.forEach(message -> provided.add(message.type().toString()));
         }
     }
 
-    /** Returns the messages that are in the folder and not in this compilation, unless their API key has moved. */
+    /** Returns the messages that are in the folder and not in this compilation, except the old names of renamed ones. */
     private List<ListedMessage> earlier(List<ListedMessage> current) {
         return index.others(compiled).stream()
                 .filter(type -> !messages.contains(type.toString()))
                 .map(type -> MessagePipeline.list(processingEnv, compiled, type))
-                .filter(other -> other.isComplete() && !DistinctKeys.isTaken(other, current))
+                .filter(other -> other.isComplete()
+                        && (!DistinctKeys.isTaken(other, current) || index.isStillDeclared(other.type(), compiled)))
                 .toList();
     }
 
@@ -198,24 +228,29 @@ public final class ProviderProcessor extends AbstractProcessor {
             List<ListedMessage> found = readMessages();
             if (found.stream().allMatch(ListedMessage::isComplete)) {
                 Diagnostics diagnostics = new Diagnostics();
-                lock.check(found, earlier(found), output, diagnostics);
+                List<ListedMessage> earlier = earlier(found);
+                DistinctKeys.checkEarlier(found, earlier, diagnostics);
+                lock.check(found, earlier, output, diagnostics);
                 print(diagnostics);
             }
         }
         lock.finish(isBroken);
-        if (!providers.written().isEmpty()) {
-            List<TypeElement> types =
-                    provided.stream().map(elements()::getTypeElement).toList();
-            providers.writeService(types);
+        List<TypeElement> types =
+                provided.stream().map(elements()::getTypeElement).toList();
+        if (isRenewed && messages.isEmpty()) {
+            removed.unlist(providers.written(), types);
+        } else if (!types.isEmpty()) {
+            providers.writeService();
             index.write(types);
-            // Not before: looking at a module's services makes javac resolve them, and the provider must exist.
-            providers.requireProvides(types.get(0));
         } else if (!Reporter.eclipseErrors(processingEnv.getMessager())
                 .withoutPosition()
                 .isEmpty()) {
             providers.writeFailed(
                     messages.stream().map(elements()::getTypeElement).toList(), root);
         }
+        // Not before: looking at a module's services makes javac resolve them, and the provider must exist.
+        types.stream().findFirst().ifPresent(providers::requireProvides);
+        removed.finish();
         export.finish(isBroken);
     }
 

@@ -78,7 +78,7 @@ final class WorkspaceSession {
             providers.writeFailed(types, root);
         }
         providers.emptyObsolete(root);
-        providers.writeService(types);
+        providers.writeService();
         index.write(types);
     }
 

@@ -161,8 +161,10 @@ class IncrementTest {
         Set<String> all = Set.of("org.example.Outer", "org.example.OtherRequest");
         assertEquals(
                 Map.of(
-                        "org.example.OtherRequestCodecProvider", all,
-                        "META-INF/services/dev.wirecord.codec.CodecProvider", all),
+                        "org.example.OtherRequestCodecProvider",
+                        all,
+                        "META-INF/services/dev.wirecord.codec.CodecProvider",
+                        Set.of()),
                 watched.get(ProviderProcessor.class.getName()).files());
     }
 }

@@ -23,6 +23,11 @@ public final class CompiledTypes {
         ElementFilter.typesIn(round.getRootElements()).forEach(type -> types.add(type.toString()));
     }
 
+    /** Returns the names of the top-level types. */
+    public Set<String> types() {
+        return Set.copyOf(types);
+    }
+
     /** Returns whether the element has come with the current round. */
     public boolean isNew(Element element) {
         return latest.contains(topLevel(element));

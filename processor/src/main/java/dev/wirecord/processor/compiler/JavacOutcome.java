@@ -49,6 +49,15 @@ public final class JavacOutcome implements TaskListener {
         this.action = action;
     }
 
+    /** Sets an action as {@link #onSuccess} does, but one that does not run with {@code -proc:only}. */
+    public void onClassesWritten(Runnable action) {
+        onSuccess(() -> {
+            if (analyzed) {
+                action.run();
+            }
+        });
+    }
+
     /** Sets an action that reports an error. It runs unless the compilation succeeds with {@code -proc:only}. */
     public void failUnlessProcessingOnly(Runnable failure) {
         this.failure = failure;

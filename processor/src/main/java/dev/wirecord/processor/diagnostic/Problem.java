@@ -47,7 +47,7 @@ public enum Problem implements ProblemType {
             Kind.NOTE,
             "The %s of this request are %s, but those of its response %s are %s. Write the same range on both if that changes no released version; otherwise suppress this note."),
     API_KEY_TAKEN("API key %s is already used by the %s %s. "
-            + "Keep it on the released message, and give the new message an unused key."),
+            + "Keep it on the released message, and give the new message an unused key.%s"),
     /**
      * In folders of schemas only, which are imported whole. A schema that is named in {@code resources} was chosen, and the
      * response of a record may be in another module.

@@ -149,7 +149,7 @@ public final class SchemaPackage {
                         apiKey.value(),
                         type.kafkaName(),
                         sameKey.body().name().value(),
-                        owner);
+                        isHere ? "" : owner);
             }
         }
     }

@@ -16,7 +16,6 @@ import java.util.Optional;
 import javax.annotation.processing.Filer;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.SourceVersion;
-import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.tools.FileObject;
 import javax.tools.StandardLocation;
@@ -84,10 +83,20 @@ public final class ClassOutput {
 
     /** Whether an earlier compilation has left the type here. */
     public boolean has(TypeElement type) {
-        String name = environment.getElementUtils().getBinaryName(type).toString();
-        return folder.map(path -> path.resolve(name.replace('.', '/') + ".class"))
-                .filter(Files::exists)
+        return classFile(environment.getElementUtils().getBinaryName(type).toString())
                 .isPresent();
+    }
+
+    /** Returns whether a class with a canonical name is here, even if the compiler does not see it. */
+    boolean has(String name) {
+        int dot = name.lastIndexOf('.');
+        return classFile(name).isPresent() || (dot >= 0 && has(name.substring(0, dot) + '$' + name.substring(dot + 1)));
+    }
+
+    /** Returns the file of a class; empty if it is not here. */
+    Optional<Path> classFile(String binaryName) {
+        return folder.map(path -> path.resolve(binaryName.replace('.', '/') + ".class"))
+                .filter(Files::exists);
     }
 
     /** Returns the providers that the last compilation has listed in the service file. */
@@ -121,11 +130,14 @@ public final class ClassOutput {
                 .isPresent();
     }
 
-    /** Writes a resource in UTF-8, whatever the encoding of the sources is. */
-    public void write(String name, String text, Element... origins) {
+    /**
+     * Writes a resource in UTF-8, whatever the encoding of the sources is. It has no origins, because an IDE would delete it
+     * with any one of them, and compile none of the others.
+     */
+    public void write(String name, String text) {
         try (OutputStream file = environment
                 .getFiler()
-                .createResource(StandardLocation.CLASS_OUTPUT, "", name, origins)
+                .createResource(StandardLocation.CLASS_OUTPUT, "", name)
                 .openOutputStream()) {
             file.write(text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {

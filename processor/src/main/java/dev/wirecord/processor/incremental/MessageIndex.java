@@ -1,8 +1,8 @@
 package dev.wirecord.processor.incremental;
 
-import static java.util.Objects.requireNonNull;
-
+import com.palantir.javapoet.ClassName;
 import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compiler.JavacEnvironment;
 import dev.wirecord.processor.compiler.JavacSources;
 import dev.wirecord.processor.declaration.MessageAnnotations;
 import java.io.IOException;
@@ -13,10 +13,15 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
+import javax.tools.StandardLocation;
 
 /**
  * The messages whose codecs are in a folder of classes, in a file beside the service entry: a compilation of one message
@@ -25,7 +30,7 @@ import javax.lang.model.util.Elements;
  */
 public final class MessageIndex {
 
-    private static final String FILE = "META-INF/wirecord/messages";
+    static final String FILE = "META-INF/wirecord/messages";
 
     private final ProcessingEnvironment environment;
     private final ClassOutput output;
@@ -62,30 +67,87 @@ public final class MessageIndex {
     }
 
     private boolean isThere(TypeElement type) {
-        String source = requireNonNull(sources.get(type.toString()));
-        return MessageAnnotations.isMessage(type)
-                && output.has(type)
-                && (source.isEmpty()
-                        || Files.exists(output.folder().orElseThrow().resolve(source)));
+        return MessageAnnotations.isMessage(type) && output.has(type) && !isSourceGone(type.toString());
+    }
+
+    /** Returns whether the source of one of the {@link #others} is known to declare it still. */
+    public boolean isStillDeclared(TypeElement type, CompiledTypes compiled) {
+        String path = ClassName.get(type).topLevelClassName().canonicalName().replace('.', '/');
+        long classTime = ClassOutput.lastModified(environment, StandardLocation.CLASS_OUTPUT, path + ".class");
+        // A generated source outlasts its input.
+        boolean isGenerated = ClassOutput.lastModified(environment, StandardLocation.SOURCE_OUTPUT, path + ".java") > 0;
+        // File times are not enough: classes from a build cache are newer than any edit.
+        return !isGenerated
+                && sourceFile(type.toString())
+                        .filter(file -> file.toFile().lastModified() < classTime)
+                        .isPresent()
+                && !compiledSources(compiled).contains(sources.get(type.toString()));
+    }
+
+    /**
+     * Returns the names of the messages whose class file is missing, and whose source is gone or is compiled without them. A
+     * missing class file alone proves nothing, because neither {@code -proc:only} nor a failed compilation writes one.
+     */
+    List<String> removed(CompiledTypes compiled) {
+        List<String> withoutClass = sources.keySet().stream()
+                .filter(name -> !output.has(name) && !isCompiledMessage(name, compiled))
+                .toList();
+        Set<String> compiledSources = withoutClass.isEmpty() ? Set.of() : compiledSources(compiled);
+        return withoutClass.stream()
+                .filter(name -> isSourceGone(name) || compiledSources.contains(sources.get(name)))
+                .toList();
+    }
+
+    private boolean isCompiledMessage(String name, CompiledTypes compiled) {
+        TypeElement type = environment.getElementUtils().getTypeElement(name);
+        return type != null && compiled.has(type) && MessageAnnotations.isMessage(type);
+    }
+
+    private boolean isSourceGone(String message) {
+        return sourceFile(message).filter(file -> !Files.exists(file)).isPresent();
+    }
+
+    private Optional<Path> sourceFile(String message) {
+        String source = sources.getOrDefault(message, "");
+        return source.isEmpty() ? Optional.empty() : output.folder().map(folder -> folder.resolve(source));
+    }
+
+    private Set<String> compiledSources(CompiledTypes compiled) {
+        return compiled.types().stream()
+                .map(environment.getElementUtils()::getTypeElement)
+                .filter(Objects::nonNull)
+                .map(this::source)
+                .filter(source -> !source.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the number of messages that earlier compilations have listed. */
+    int size() {
+        return sources.size();
     }
 
     /** Writes the index for the next compilation, which finds it if classes are written to files. */
     public void write(Collection<TypeElement> messages) {
-        if (output.folder().isEmpty()) {
-            return;
+        if (output.folder().isPresent()) {
+            output.write(FILE, text(messages));
         }
+    }
+
+    /** Returns the content of an index with these messages. */
+    String text(Collection<TypeElement> messages) {
         StringBuilder text = new StringBuilder();
         for (TypeElement message : messages) {
             String source = source(message);
             text.append(message).append(source.isEmpty() ? "" : "\t" + source).append('\n');
         }
-        // Without origins: an IDE deletes what was made from an edited source, and this must outlast the edit.
-        output.write(FILE, text.toString());
+        return text.toString();
     }
 
     private String source(TypeElement message) {
         try {
-            URI source = JavacSources.of(message, environment).orElse(null);
+            URI source = JavacSources.of(
+                            message, JavacEnvironment.unwrap(environment).orElse(environment))
+                    .orElse(null);
             if (source == null) {
                 return sources.getOrDefault(message.toString(), "");
             }

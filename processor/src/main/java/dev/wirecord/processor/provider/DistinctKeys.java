@@ -25,14 +25,31 @@ public final class DistinctKeys {
             }
             ListedMessage other = taken.putIfAbsent(scopedKey(message), message);
             if (other != null) {
-                diagnostics.report(
-                        message.declaration().apiKey().anchor(),
-                        Problem.API_KEY_TAKEN,
-                        message.declaration().apiKey().value(),
-                        message.model().schema().type().kafkaName(),
-                        other.type().getSimpleName());
+                report(message, other, "", diagnostics);
             }
         }
+    }
+
+    /** Reports each message that has the key of a message from an earlier compilation. */
+    public static void checkEarlier(List<ListedMessage> listed, List<ListedMessage> earlier, Diagnostics diagnostics) {
+        for (ListedMessage other : earlier) {
+            // A source that is no longer part of the build looks like one that did not need compiling.
+            String advice = " If you have excluded " + other.type().getSimpleName()
+                    + " from compilation, clean the build, as with `mvn clean` or IntelliJ IDEA's \"Rebuild Project\".";
+            listed.stream()
+                    .filter(message -> isTaken(other, List.of(message)))
+                    .forEach(message -> report(message, other, advice, diagnostics));
+        }
+    }
+
+    private static void report(ListedMessage message, ListedMessage other, String advice, Diagnostics diagnostics) {
+        diagnostics.report(
+                message.declaration().apiKey().anchor(),
+                Problem.API_KEY_TAKEN,
+                message.declaration().apiKey().value(),
+                message.model().schema().type().kafkaName(),
+                other.type().getSimpleName(),
+                advice);
     }
 
     /** Whether one of the messages has the key of another, which is not among them. */

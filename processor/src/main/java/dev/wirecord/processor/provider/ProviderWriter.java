@@ -32,7 +32,7 @@ import javax.tools.StandardLocation;
 /**
  * Names and writes the providers of one compilation, and their service file.
  *
- * <p>In an {@link EclipseWorkspace} these files have no origins. They then outlast a deleted message, whose missing codec makes
+ * <p>In an {@link EclipseWorkspace} the providers have no origins. They then outlast a deleted message, whose missing codec makes
  * the IDE compile the provider again, and so run the processor.
  */
 public final class ProviderWriter {
@@ -145,11 +145,11 @@ public final class ProviderWriter {
     }
 
     /** Lists the written providers in the service file. */
-    public void writeService(List<TypeElement> messages) {
+    public void writeService() {
         String lines = written.stream()
                 .map(provider -> provider.reflectionName() + "\n")
                 .collect(Collectors.joining());
-        output.write(ClassOutput.SERVICE, lines, isWorkspace ? new Element[0] : messages.toArray(Element[]::new));
+        output.write(ClassOutput.SERVICE, lines);
     }
 
     /** Warns if a message's module does not provide the providers. Tests are patched into the module of the main sources. */

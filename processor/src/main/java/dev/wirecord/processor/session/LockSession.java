@@ -97,9 +97,11 @@ public final class LockSession {
             if (options.base() != null) {
                 found.compareWith(options.base(), options.isStrict());
             }
-            // As in the provider, a recompiled message takes the key from a class left by an earlier compilation.
+            // As in the provider, a renamed message takes the key from the class that its old name has left.
             Predicate<String> keepsBlock = record -> message(record)
-                    .filter(type -> compiled.has(type) || !output.has(type))
+                    .filter(type -> compiled.has(type)
+                            || !output.has(type)
+                            || earlier.stream().anyMatch(other -> other.type().equals(type)))
                     .isPresent();
             messages.forEach(message -> found.followKey(message.model(), keepsBlock));
             addStableVersions(found, messages, earlier);

@@ -1,0 +1,235 @@
+package dev.wirecord.processor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.codec.CodecEntry;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.processor.incremental.ClassOutput;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Copies, renames, moves and deletes a message, and then compiles none of the others. */
+class PartialBuildsTest {
+
+    @TempDir
+    private Path root;
+
+    private Path classes;
+    private Workspace app;
+
+    @BeforeEach
+    void compileTwoRequests() throws IOException {
+        classes = Files.createDirectory(root.resolve("classes"));
+        app = workspace(classes).withOption("-Awirecord.lock=" + root.resolve("wire.lock"));
+        assertEquals("", app.compile(backdate(request("GetRequest", 1001)), backdate(request("PutRequest", 1002))));
+    }
+
+    @Test
+    void aCopyCannotTakeTheKeyOfItsOriginal() throws IOException {
+        String lock = Files.readString(root.resolve("wire.lock"));
+
+        String log = app.compile(request("AddRequest", 1001));
+
+        assertTrue(log.contains("AddRequest.java:2: error: [ApiKeyTaken] API key 1001"), log);
+        assertTrue(log.contains("If you have excluded GetRequest from compilation, clean the build"), log);
+        assertTrue(log.contains("1 error"), log);
+        assertEquals(lock, Files.readString(root.resolve("wire.lock")));
+        assertEquals("", app.compile(request("AddRequest", 1003)));
+        assertRegistry("AddRequest", "GetRequest", "PutRequest");
+    }
+
+    @Test
+    void aCleanBuildAcceptsTheKeyOfAnExcludedOriginal() throws IOException {
+        assertTrue(app.compile(request("AddRequest", 1001)).contains("[ApiKeyTaken]"));
+
+        app = workspace(Files.createDirectory(root.resolve("clean")))
+                .withOption("-Awirecord.lock=" + root.resolve("wire.lock"));
+
+        assertRenamed(app.compile(source("AddRequest"), source("PutRequest")));
+        assertRegistry("AddRequest", "PutRequest");
+    }
+
+    @Test
+    void aRenameWithinAFileKeepsTheKeyOverCachedClasses() throws IOException {
+        app.withOption("-Xlint:-auxiliaryclass");
+
+        assertRenamed(app.compile(backdate(write("GetRequest", declaration("FindRequest", 1001)))));
+
+        assertRegistry("FindRequest", "PutRequest");
+    }
+
+    @Test
+    void aRequestThatIsCommentedOutGivesUpItsKey() throws IOException {
+        assertRenamed(app.compile(
+                write("GetRequest", "// " + declaration("GetRequest", 1001)), request("FindRequest", 1001)));
+
+        assertRegistry("FindRequest", "PutRequest");
+    }
+
+    @Test
+    void aRenamedSchemaKeepsItsKey() throws IOException {
+        Path schemas = Files.createDirectory(root.resolve("schemas"));
+        Path importer =
+                Files.writeString(source("package-info"), "@dev.wirecord.annotation.KafkaSchemas package shop;");
+        app = workspace(classes).withOption("-Awirecord.schemas=" + schemas);
+        for (String name : List.of("OldRecord", "NewRecord")) {
+            Files.deleteIfExists(schemas.resolve("OldRecord.json"));
+            Files.writeString(schemas.resolve(name + ".json"), """
+                    {"name": "%s", "type": "metadata", "apiKey": 7, "validVersions": "0", "flexibleVersions": "0+", "fields": []}
+                    """.formatted(name));
+            assertEquals("", app.compile(importer));
+        }
+
+        assertRegistry("GetRequest", "NewRecord", "PutRequest");
+    }
+
+    @Test
+    void anyCompilationThatSucceedsUnlistsADeletedMessage() throws IOException {
+        delete("GetRequest");
+
+        assertTrue(app.compile(write("Main", "class Main { GetRequest last; }")).contains("cannot find symbol"));
+        assertRegistry("GetRequest", "PutRequest");
+
+        assertEquals("", app.compile(unrelated()));
+        assertRegistry("PutRequest");
+    }
+
+    @Test
+    void aRecordWithoutItsAnnotationIsUnlisted() throws IOException {
+        delete("PutRequest");
+
+        assertEquals("", workspace(classes).compile(write("PutRequest", "record PutRequest(int id) {}")));
+
+        assertRegistry("GetRequest");
+    }
+
+    /** Both modules name their provider after that message. */
+    @Test
+    void aMovedMessageGetsTheGeneratedClassesOfItsNewModule() throws IOException {
+        Workspace api = workspace(Files.createDirectory(root.resolve("api")));
+        assertEquals("", api.compile(source("GetRequest")));
+        delete("GetRequest");
+
+        assertEquals(
+                "", app.with(api).compile(write("Main", "class Main { Object codec = GetRequestCodec.INSTANCE; }")));
+
+        assertRegistry("GetRequest", "PutRequest");
+        try (var left = Files.newDirectoryStream(classes.resolve("shop"), "GetRequest*")) {
+            assertFalse(left.iterator().hasNext());
+        }
+    }
+
+    @Test
+    void theLastMessageTakesTheServiceFileWithIt() throws IOException {
+        delete("GetRequest");
+        delete("PutRequest");
+
+        assertEquals("", app.compile(unrelated()));
+
+        assertRegistry();
+        assertFalse(Files.exists(classes.resolve(ClassOutput.SERVICE)));
+    }
+
+    @Test
+    void aHandWrittenProviderOutlastsTheLastMessage() throws IOException {
+        delete("GetRequest");
+        delete("PutRequest");
+        Path service = Files.writeString(classes.resolve(ClassOutput.SERVICE), "shop.Codecs\n");
+
+        assertEquals(
+                "",
+                app.compile(write("Codecs", "abstract class Codecs implements dev.wirecord.codec.CodecProvider {}")));
+
+        assertEquals("shop.Codecs\n", Files.readString(service));
+    }
+
+    @Test
+    void nothingChangesUnlessTheCompilerSeesEveryRemainingMessage() throws IOException {
+        Workspace plain = workspace(classes).withoutOutputOnClassPath();
+        assertEquals("", plain.compile(unrelated()));
+        assertRegistry("GetRequest", "PutRequest");
+
+        delete("GetRequest");
+
+        assertEquals("", plain.compile(unrelated()));
+        assertRegistry("GetRequest", "PutRequest");
+    }
+
+    @Test
+    void processingOnlyKeepsTheProviderThatHasAClass() throws IOException {
+        delete("GetRequest");
+
+        assertEquals("", workspace(classes).withOption("-proc:only").compile(unrelated()));
+
+        assertRegistry("GetRequest", "PutRequest");
+    }
+
+    @Test
+    void aMessageThatWasOnlyProcessedStaysListed() throws IOException {
+        Path output = Files.createDirectory(root.resolve("processed"));
+        assertEquals("", workspace(output).withOption("-proc:only").compile(source("GetRequest")));
+
+        assertEquals("", workspace(output).compile(unrelated()));
+
+        assertEquals("shop.GetRequestCodecProvider\n", Files.readString(output.resolve(ClassOutput.SERVICE)));
+    }
+
+    private static void assertRenamed(String log) {
+        assertTrue(log.contains("Note: [LockRenamed] Message shop.GetRequest") && !log.contains("error"), log);
+    }
+
+    private void assertRegistry(String... names) {
+        assertEquals(
+                List.of(names),
+                CodecRegistry.load(app.classLoader()).entries().stream()
+                        .map(CodecEntry::name)
+                        .sorted()
+                        .toList());
+    }
+
+    private static Workspace workspace(Path output) throws IOException {
+        Path generated = Files.createDirectories(Path.of(output + "-generated"));
+        return new Workspace(output).withOption("-s").withOption(generated.toString());
+    }
+
+    private static String declaration(String name, int apiKey) {
+        return "@KafkaMessage(apiKey = %d, type = MessageType.REQUEST, versions = \"0\") record %s(int id) {}"
+                .formatted(apiKey, name);
+    }
+
+    private Path request(String name, int apiKey) throws IOException {
+        return write(name, declaration(name, apiKey));
+    }
+
+    private Path unrelated() throws IOException {
+        return write("Main", "class Main {}");
+    }
+
+    private Path write(String name, String body) throws IOException {
+        return Files.writeString(source(name), "package shop; import dev.wirecord.annotation.*;\n" + body);
+    }
+
+    private static Path backdate(Path source) throws IOException {
+        return Files.setLastModifiedTime(source, FileTime.from(Instant.now().minusSeconds(600)));
+    }
+
+    /** Deletes a source and its class, as a build tool does. */
+    private void delete(String name) throws IOException {
+        Files.delete(source(name));
+        Files.delete(classes.resolve("shop/" + name + ".class"));
+    }
+
+    private Path source(String name) {
+        return root.resolve(name + ".java");
+    }
+}
