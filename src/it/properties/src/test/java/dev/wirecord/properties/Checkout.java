@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.Processor;
@@ -31,6 +32,7 @@ import javax.lang.model.util.ElementFilter;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
+import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** A directory in which one module of a {@link Project} is compiled as Maven does, with its earlier output on the class path. */
 final class Checkout {
 
-    private static final String GENERATED = "generated";
+    static final String GENERATED = "generated";
 
     /**
      * The result of a compilation.
@@ -72,21 +74,35 @@ final class Checkout {
         for (var file : all.files().entrySet()) {
             Path path = root.resolve(file.getKey());
             Files.createDirectories(path.getParent());
-            Files.writeString(path, file.getValue());
+            // An unchanged file keeps its time.
+            if (!Files.exists(path) || !text(file.getKey()).equals(file.getValue())) {
+                Files.writeString(path, file.getValue());
+            }
         }
     }
 
     /** Deletes a source file and its classes, as a build tool does. */
     void delete(String source) throws IOException {
         Files.delete(root.resolve(source));
+        deleteClasses(source);
+    }
+
+    void deleteClasses(String source) throws IOException {
+        for (Path file : classesOf(source)) {
+            Files.delete(file);
+        }
+    }
+
+    /** Returns the class files of a source with one top-level type. */
+    List<Path> classesOf(String source) throws IOException {
         Path type = root.resolve("classes").resolve(source.replaceAll("^\\w+/|\\.java$", ""));
+        List<Path> files = new ArrayList<>();
         if (Files.isDirectory(type.getParent())) {
             try (var classes = Files.newDirectoryStream(type.getParent(), type.getFileName() + "{,$*}.class")) {
-                for (Path file : classes) {
-                    Files.delete(file);
-                }
+                classes.forEach(files::add);
             }
         }
+        return files;
     }
 
     /** Deletes the classes and the generated sources. */
@@ -101,6 +117,17 @@ final class Checkout {
     }
 
     Build compile(JavaCompiler compiler, StandardJavaFileManager files, Collection<String> sources) throws IOException {
+        return compile(compiler, files, sources, files, UnaryOperator.identity());
+    }
+
+    /** Compiles through a build tool's wrappers for the file manager and for each processor. */
+    Build compile(
+            JavaCompiler compiler,
+            StandardJavaFileManager files,
+            Collection<String> sources,
+            JavaFileManager wrappedFiles,
+            UnaryOperator<Processor> wrapper)
+            throws IOException {
         List<File> classPath = new ArrayList<>(Compilations.CLASS_PATH);
         classPath.add(Compilations.home(JsonProperty.class));
         classPath.add(Compilations.home(Nullable.class));
@@ -122,14 +149,15 @@ final class Checkout {
         StringWriter output = new StringWriter();
         JavaCompiler.CompilationTask task = compiler.getTask(
                 output,
-                files,
+                wrappedFiles,
                 diagnostics,
                 options,
                 null,
                 files.getJavaFileObjectsFromPaths(
                         sources.stream().map(root::resolve).toList()));
         MessageFinder finder = new MessageFinder();
-        task.setProcessors(Stream.<Processor>concat(Stream.of(finder), Compilations.processors().stream())
+        task.setProcessors(Stream.<Processor>concat(
+                        Stream.of(finder), Compilations.processors().stream().map(wrapper))
                 .toList());
         boolean isSuccessful = task.call();
         List<String> errors = new ArrayList<>();

@@ -1,9 +1,9 @@
 package dev.wirecord.properties;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.properties.Checkout.Build;
@@ -13,33 +13,49 @@ import dev.wirecord.properties.JavaType.Struct;
 import dev.wirecord.properties.JavaType.TimeAdapter;
 import dev.wirecord.properties.JavaType.Union;
 import dev.wirecord.properties.JavaType.Wrapper;
+import dev.wirecord.properties.Refactorings.Refactoring;
+import dev.wirecord.testing.RoundTrip;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compiling edit after edit over old classes gives the codecs, provider, lock and export of a clean build. */
+/**
+ * Compiling edit after edit over old classes gives the codecs, provider, lock and export of a clean build.
+ *
+ * <p>It exempts the edits after which the manual asks for a rebuild, as far as they run no processor: it edits no type of another
+ * module, compiles the importing package of an edited schema, and lets a deleted message stay listed.
+ */
 @Tag("slow")
 class RebuildTest {
 
-    private static final int CASES = 3;
     private static final int EDITS_PER_CASE = 6;
     private static final int MESSAGES = 2;
     private static final String IMPORTING_PACKAGE = Project.APP + "gate/package-info.java";
 
-    private final JavaCompiler javac = ToolProvider.getSystemJavaCompiler();
+    enum Tool {
+        JAVAC,
+        INTELLIJ_ON_JDK_17,
+        INTELLIJ_ON_JDK_21;
+
+        IncrementalBuilder open(Checkout checkout) {
+            return this == JAVAC
+                    ? new IncrementalBuilder(checkout)
+                    : new IntelliJBuilder(checkout, this == INTELLIJ_ON_JDK_17);
+        }
+    }
+
+    private final StringBuilder history = new StringBuilder();
 
     @TempDir
     private Path directory;
@@ -79,69 +95,112 @@ class RebuildTest {
         }
     }
 
-    @Test
-    void aRebuildEqualsACleanBuild() {
-        Cases.check(CASES, each -> {
+    @ParameterizedTest
+    @CsvSource({"JAVAC, 3", "INTELLIJ_ON_JDK_17, 2", "INTELLIJ_ON_JDK_21, 1"})
+    void aRebuildEqualsACleanBuild(Tool tool, int cases) {
+        Cases.check(cases, each -> {
             List<Message> messages = IntStream.range(0, MESSAGES)
                     .mapToObj(i -> new Message(each, "p" + i))
                     .toList();
             boolean hasStructAnnotations = each.oneIn(2);
             int gateFields = each.oneIn(2) ? 1 : 0;
-            Checkout dirty = new Checkout(directory, List.of());
-            Project previous = Project.of(List.of());
-            Set<String> stale = new TreeSet<>();
-            StringBuilder history = new StringBuilder();
+            IncrementalBuilder builder = tool.open(new Checkout(directory, List.of()));
+            history.setLength(0);
             for (int step = 0; step <= EDITS_PER_CASE; step++) {
                 if (step > 0 && gateFields > 0 && each.oneIn(4)) {
                     gateFields++;
-                    stale.add(IMPORTING_PACKAGE);
+                    // No build tool notices an edited schema by itself.
+                    builder.stale.add(IMPORTING_PACKAGE);
                 } else if (step > 0 && !each.oneIn(5)) {
                     Message message = each.of(messages);
                     message.edited = message.edits
                             .next(message.accepted, message.accepted)
                             .declaration();
                 }
-                Project project = project(messages, hasStructAnnotations, gateFields);
-                List<String> sources = project.paths(Project.APP);
-                for (String deleted : previous.paths(Project.APP)) {
-                    if (!sources.contains(deleted)) {
-                        dirty.delete(deleted);
-                    }
-                }
+                save(builder, project(messages, hasStructAnnotations, gateFields), each);
                 // A build tool compiles the changed files, those that have not compiled yet, and possibly others.
-                stale.addAll(project.without(previous).paths(Project.APP));
-                stale.retainAll(sources);
-                if (stale.isEmpty() || each.oneIn(4)) {
-                    stale.addAll(each.oneIn(3) ? sources : List.of(each.of(sources)));
+                List<String> sources = builder.project().paths(Project.APP);
+                if (builder.stale.isEmpty() || each.oneIn(4)) {
+                    builder.stale.addAll(each.oneIn(3) ? sources : List.of(each.of(sources)));
                 }
-                history.append("=== compiling " + stale + "\n" + project.without(previous));
-                each.input("the builds", history.toString());
-                if (buildBoth(project, dirty, stale, messages, each)) {
-                    stale.clear();
+                if (buildBoth(builder, List.of(), messages, each)) {
                     messages.forEach(message -> message.accepted = message.edited);
                 } else {
-
                     messages.forEach(message -> message.edited = message.accepted);
                 }
-                previous = project;
             }
         });
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void refactoredMessagesEqualThoseOfACleanBuild(Tool tool) {
+        Cases.check(1, each -> {
+            Refactorings shop = new Refactorings(each);
+            Checkout library = new Checkout(directory, List.of());
+            List<Checkout> libraries = List.of(library);
+            Checkout app = new Checkout(directory, libraries);
+            IncrementalBuilder builder = tool.open(app);
+            List<Refactoring> steps = new ArrayList<>(List.of(Refactoring.values()));
+            Collections.shuffle(steps, each.random());
+            if (tool == Tool.JAVAC) {
+                // Only a build tool knows the users of a constant.
+                steps.remove(Refactoring.RAISE_VERSION_CONSTANT);
+            }
+            history.setLength(0);
+            save(builder, shop.project(""), each);
+            assertTrue(buildBoth(builder, libraries, List.of(), each));
+            for (Refactoring step : steps) {
+                List<CodecEntry> before = entries(app, libraries);
+                history.append("=== " + step + "\n");
+                shop.apply(step);
+                save(builder, shop.project(app.lock()), each);
+                if (step == Refactoring.MOVE_TO_MODULE) {
+                    library.write(shop.project(""));
+                    assertTrue(IncrementalBuilder.compile(
+                                    library, builder.project().paths(Project.LIBRARY))
+                            .isSuccessful());
+                }
+                if (builder.stale.isEmpty()) {
+                    // A deleted message stays listed until its module compiles, and so must all others.
+                    assertEquals(before, entries(app, libraries));
+                } else if (!buildBoth(builder, libraries, List.of(), each)) {
+                    shop.finish();
+                    save(builder, shop.project(app.lock()), each);
+                    assertTrue(buildBoth(builder, libraries, List.of(), each));
+                }
+                // By name, swapped components leave the schema as it is.
+                try (URLClassLoader loader = app.load(libraries)) {
+                    RoundTrip.of(CodecRegistry.load(loader).codec(loader.loadClass("store.Order")))
+                            .seed(each.seed())
+                            .check();
+                }
+            }
+        });
+    }
+
+    private void save(IncrementalBuilder builder, Project project, Case each) throws IOException {
+        log(project.without(builder.project()).toString(), each);
+        builder.save(project);
+    }
+
+    private void log(String text, Case each) {
+        each.input("the builds", history.append(text).toString());
+    }
+
     /** Compiles the stale files over the old classes and all files into a new directory, and returns whether that succeeds. */
-    private boolean buildBoth(Project project, Checkout dirty, Set<String> stale, List<Message> messages, Case each)
+    private boolean buildBoth(IncrementalBuilder builder, List<Checkout> libraries, List<Message> messages, Case each)
             throws IOException, ReflectiveOperationException {
-        Checkout clean = new Checkout(directory, List.of());
-        clean.write(project.with(Project.LOCK, dirty.lock()));
-        dirty.write(project);
-        Build expected = compile(clean, project.paths(Project.APP));
-        Build actual = compile(dirty, List.copyOf(stale));
+        log("=== compiling " + builder.stale + "\n", each);
+        Checkout dirty = builder.checkout;
+        Checkout clean = new Checkout(directory, libraries);
+        clean.write(builder.project().with(Project.LOCK, dirty.lock()));
+        Build expected = IncrementalBuilder.compile(clean, builder.project().paths(Project.APP));
+        Build actual = builder.build();
         if (actual.log().contains("[SchemaClassesStale]")) {
-            assertTrue(stale.contains(IMPORTING_PACKAGE), actual.log());
+            assertTrue(builder.stale.contains(IMPORTING_PACKAGE), actual.log());
             // The error advises a clean build, which may reject another edit.
-            dirty.clean();
-            stale.addAll(project.paths(Project.APP));
-            actual = compile(dirty, List.copyOf(stale));
+            actual = builder.rebuild();
         }
 
         assertEquals(
@@ -152,17 +211,26 @@ class RebuildTest {
         assertTrue(expected.isSuccessful() || !dirty.lock().isEmpty(), "the first build fails:\n" + expected.log());
         assertEquals(clean.lock(), dirty.lock());
         if (expected.isSuccessful()) {
+            assertEquals(entries(clean, libraries), entries(dirty, libraries));
             assertEquals(clean.provider(), dirty.provider());
-            assertEquals(clean.exports(), dirty.exports());
+            Map<String, String> expectedExports = clean.exports();
+            Map<String, String> exports = dirty.exports();
+            // No build deletes the exported file of a renamed or removed request.
+            exports.keySet().removeIf(file -> file.endsWith("Request.json") && !expectedExports.containsKey(file));
+            assertEquals(expectedExports, exports);
             long seed = each.random().nextLong();
             assertEquals(codecs(clean, expected, messages, seed), codecs(dirty, expected, messages, seed));
         }
         return expected.isSuccessful();
     }
 
-    private Build compile(Checkout checkout, List<String> sources) throws IOException {
-        try (StandardJavaFileManager files = javac.getStandardFileManager(null, Locale.ROOT, UTF_8)) {
-            return checkout.compile(javac, files, sources);
+    /** Returns what the registry lists, except Kafka's messages on the test's own class path. */
+    private static List<CodecEntry> entries(Checkout checkout, List<Checkout> libraries) throws IOException {
+        try (URLClassLoader loader = checkout.load(libraries)) {
+            List<CodecEntry> entries =
+                    new ArrayList<>(CodecRegistry.load(loader).entries());
+            entries.removeAll(CodecRegistry.load(loader.getParent()).entries());
+            return entries;
         }
     }
 
