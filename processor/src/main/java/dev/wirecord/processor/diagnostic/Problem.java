@@ -124,7 +124,7 @@ public enum Problem implements ProblemType {
             "%s has @KafkaField, but no codec is generated, because this module has no message or event. Add @KafkaMessage or @KafkaEvent to the outermost record, or @KafkaStruct if the message is in another module. If a record is valid only within its message or event, as with its `adapters`, write `@SuppressWarnings(\"wirecord\")` on each record with @KafkaField instead."),
 
     SCHEMA_CLASSES_STALE(
-            "The records of package %s cannot be imported again, because javac has already loaded their old class files, and would mix the two. Clean the build, as with `mvn clean` or IntelliJ IDEA's \"Rebuild Project\". If a jar on the class path has these classes, remove it or rename the package."),
+            "The records of package %s cannot be imported again, because javac has already loaded their old class files, and would mix the two. Clean the build, as with `mvn clean`; in IntelliJ IDEA, choose Build > Rebuild Project after each edit of a schema file. If a jar on the class path has these classes, remove it or rename the package."),
     SCHEMA_FOLDER_UNNAMED(
             "No schema directory is configured. Pass the processor option `-Awirecord.schemas=<directory>`."),
     SCHEMA_FOLDER_MISSING("The schema directory %s does not exist. Create it, or correct its path."),
