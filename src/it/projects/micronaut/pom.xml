@@ -13,6 +13,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <wirecord.version>@project.version@</wirecord.version>
   </properties>
 
   <dependencyManagement>
@@ -27,7 +28,7 @@
       <dependency>
         <groupId>dev.wirecord</groupId>
         <artifactId>wirecord-bom</artifactId>
-        <version>@project.version@</version>
+        <version>${wirecord.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -99,6 +100,7 @@
             <path>
               <groupId>dev.wirecord</groupId>
               <artifactId>wirecord-processor</artifactId>
+              <version>${wirecord.version}</version>
             </path>
           </annotationProcessorPaths>
           <compilerArgs combine.children="append">

@@ -78,6 +78,15 @@ class CopyablePomsTest {
         }
     }
 
+    /** Before 2024.3.2.2, IntelliJ IDEA ignores a managed version there, and silently runs no processor. */
+    @ParameterizedTest
+    @MethodSource("files")
+    void givesTheProcessorPathAVersion(Path file) {
+        for (String next : Page.matches("wirecord-processor</artifactId>\\s*(\\S+)", POMS.get(file))) {
+            assertEquals("<version>${wirecord.version}</version>", next, file.toString());
+        }
+    }
+
     /** The CI script sets these two properties, and checks nothing if the processor does not get them. */
     @ParameterizedTest
     @MethodSource("files")

@@ -94,7 +94,9 @@ class ReadmeTest {
         String build = versions(Files.readString(Path.of("pom.xml"))).get(0);
         assertEquals(List.of(build), versions(CATALOG.text()));
         assertTrue(README.text().contains("The version is " + build + "."));
-        assertEquals(List.of(build), versions(Page.read("index.md").text()));
+        assertEquals(
+                List.of(build),
+                Page.matches("<wirecord.version>([^<]+)<", Page.read("index.md").text()));
     }
 
     private static List<String> versions(String xml) {
