@@ -24,6 +24,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -52,11 +54,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The gateway's transport, between kafka-clients and a mock cluster of three brokers. */
 class GatewayTest {
 
     private static final InetSocketAddress ANY_PORT = new InetSocketAddress("127.0.0.1", 0);
+    private static final String SESSION_TICKETS = "jdk.tls.server.enableSessionTicketExtension";
 
     // Request frames with the client id "app".
     private static final String API_VERSIONS = "0000000d 0012 0000 00000001 0003617070";
@@ -283,6 +288,38 @@ class GatewayTest {
             }
         }
         return false;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TLSv1.2, true", "TLSv1.2, false", "TLSv1.3, true", "TLSv1.3, false"})
+    void eachNewConnectionChecksTheClientCertificate(String protocol, String usesTickets) throws Exception {
+        KeyStores stores = KeyStores.SHARED;
+        // Each new context reads the property.
+        System.setProperty(SESSION_TICKETS, usesTickets);
+        SSLContext tls = stores.context("gateway");
+        System.clearProperty(SESSION_TICKETS);
+        SSLContext removed = stores.init(SSLContext.getInstance(protocol), "a", stores.trusted());
+        SSLContext renewed = stores.init(SSLContext.getInstance(protocol), "a", stores.trusted());
+        try (Gateway gateway = new Gateway(ANY_PORT, routes, tls, List.of())) {
+            String address = gateway.bootstrapServers();
+            assertTrue(connects(address, removed));
+            assertTrue(connects(address, renewed));
+            stores.init(tls, "gateway", stores.keys("b"));
+
+            assertFalse(connects(address, removed));
+            assertTrue(connects(address, stores.init(renewed, "b", stores.trusted())));
+        }
+    }
+
+    /** Returns false if the gateway closes the connection, and fails if it hangs. */
+    private static boolean connects(String address, SSLContext tls) {
+        try {
+            KafkaConnection.to(address).tls(tls).connectTimeout(Duration.ofSeconds(25)).open().close();
+            return true;
+        } catch (UncheckedIOException e) {
+            assertFalse(e.getCause() instanceof SocketTimeoutException, e::toString);
+            return false;
+        }
     }
 
     private static MetadataResponse metadata(Gateway gateway) {

@@ -73,11 +73,15 @@ record KeyStores(Path directory) {
 
     /** Returns a context with the key of a name, or without a key for null. */
     SSLContext context(String name) throws Exception {
+        return init(SSLContext.getInstance("TLS"), name, trusted());
+    }
+
+    /** Loads the key of a name and a trust store into a new or used context. */
+    SSLContext init(SSLContext context, String name, Path trustStore) throws Exception {
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(name == null ? null : load(keys(name)), PASSWORD.toCharArray());
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(load(trusted()));
-        SSLContext context = SSLContext.getInstance("TLS");
+        trust.init(load(trustStore));
         context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
         return context;
     }

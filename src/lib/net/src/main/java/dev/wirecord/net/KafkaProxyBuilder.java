@@ -117,7 +117,10 @@ public final class KafkaProxyBuilder {
         return this;
     }
 
-    /** Requires a client certificate that the context of {@link #tls} trusts (mutual TLS). */
+    /**
+     * Requires a client certificate that the context of {@link #tls} trusts (mutual TLS). TLS sessions are not resumed, so that
+     * each new connection's certificate is checked.
+     */
     public KafkaProxyBuilder requireClientCertificates() {
         wantsCertificates = true;
         return this;

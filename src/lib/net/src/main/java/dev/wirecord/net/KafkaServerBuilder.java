@@ -104,7 +104,10 @@ public final class KafkaServerBuilder {
         return this;
     }
 
-    /** Requires a client certificate that the context of {@link #tls} trusts (mutual TLS). */
+    /**
+     * Requires a client certificate that the context of {@link #tls} trusts (mutual TLS). TLS sessions are not resumed, so that
+     * each new connection's certificate is checked.
+     */
     public KafkaServerBuilder requireClientCertificates() {
         wantsCertificates = true;
         return this;

@@ -365,7 +365,10 @@ public final class MockBrokerBuilder {
         return this;
     }
 
-    /** Requires a client certificate that the context of {@link #tls} trusts (mutual TLS). */
+    /**
+     * Requires a client certificate that the context of {@link #tls} trusts (mutual TLS). TLS sessions are not resumed, so that
+     * each new connection's certificate is checked.
+     */
     public MockBrokerBuilder requireClientCertificates() {
         wantsCertificates = true;
         return this;

@@ -68,12 +68,23 @@ record TestCertificate(Path keyStore) {
     }
 
     private SSLContext context(boolean withKey, String protocol) throws Exception {
-        KeyStore store = KeyStore.getInstance(keyStore.toFile(), PASSWORD.toCharArray());
+        return init(SSLContext.getInstance(protocol), withKey, this);
+    }
+
+    /** Loads this certificate's key into a new or used context, which then trusts only the given certificate. */
+    SSLContext loadInto(SSLContext context, TestCertificate trusted) throws Exception {
+        return init(context, true, trusted);
+    }
+
+    private KeyStore load() throws Exception {
+        return KeyStore.getInstance(keyStore.toFile(), PASSWORD.toCharArray());
+    }
+
+    private SSLContext init(SSLContext context, boolean withKey, TestCertificate trusted) throws Exception {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
+        trust.init(trusted.load());
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(store, PASSWORD.toCharArray());
-        SSLContext context = SSLContext.getInstance(protocol);
+        keys.init(load(), PASSWORD.toCharArray());
         context.init(withKey ? keys.getKeyManagers() : null, trust.getTrustManagers(), null);
         return context;
     }

@@ -62,14 +62,17 @@ public final class Transport {
 
     /** Runs the TLS handshake of an accepted connection, if it uses TLS, and returns the client's certificate. */
     public Optional<X509Certificate> handshake() throws IOException {
-        if (inner instanceof SSLSocket tls) {
-            tls.startHandshake();
-            if (tls.getNeedClientAuth()
-                    && tls.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate) {
-                return Optional.of(certificate);
-            }
+        if (!(inner instanceof SSLSocket tls)) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        if (!tls.getNeedClientAuth()) {
+            tls.startHandshake();
+            return Optional.empty();
+        }
+        FullHandshake.run(tls);
+        return tls.getSession().getPeerCertificates()[0] instanceof X509Certificate certificate
+                ? Optional.of(certificate)
+                : Optional.empty();
     }
 
     /** Sets how long a read may block; zero for no limit. */

@@ -1,0 +1,38 @@
+package dev.wirecord.net.internal.transport;
+
+import java.io.IOException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * A server's TLS handshake without session resumption. A resumed session skips the trust manager, so it admits a client
+ * whose certificate was removed or has expired. The JDK's own settings would affect every user of the context or the JVM.
+ */
+final class FullHandshake {
+
+    private FullHandshake() {}
+
+    static void run(SSLSocket socket) throws IOException {
+        declineTickets(socket);
+        socket.startHandshake();
+        // Without a ticket, the client would resume from the server's session cache.
+        socket.getSession().invalidate();
+        // A TLS 1.2 client gets another session if it renegotiates.
+        socket.addHandshakeCompletedListener(event -> event.getSession().invalidate());
+    }
+
+    /**
+     * Makes the socket ignore session tickets.
+     *
+     * <p>This relies on undocumented JDK behaviour: a session is resumed only if its endpoint identification algorithm is the
+     * socket's. An empty algorithm checks nothing and matches no ticket, because a ticket restores it as null.
+     */
+    private static void declineTickets(SSLSocket socket) {
+        SSLParameters parameters = socket.getSSLParameters();
+        // Replacing the algorithm of a custom context would disable its check.
+        if (parameters.getEndpointIdentificationAlgorithm() == null) {
+            parameters.setEndpointIdentificationAlgorithm("");
+            socket.setSSLParameters(parameters);
+        }
+    }
+}
