@@ -158,10 +158,10 @@ public final class Gateway implements AutoCloseable {
                 .group(threads)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.AUTO_READ, false)
-                .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel client) {
+                        KeepAlive.enable(client);
                         if (tls != null) {
                             client.pipeline().addLast(newSslHandler());
                         }

@@ -14,7 +14,6 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -50,7 +49,6 @@ final class Upstream {
         this.responseLimits = responseLimits;
         this.template = new Bootstrap()
                 .channel(NioSocketChannel.class)
-                .option(ChannelOption.SO_KEEPALIVE, true)
                 .remoteAddress(broker.getHostString(), broker.getPort())
                 .resolver(new BrokerResolver());
     }
@@ -68,6 +66,7 @@ final class Upstream {
         return template.clone().handler(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel broker) {
+                KeepAlive.enable(broker);
                 broker.pipeline().addLast(new KafkaFrameDecoder(responseLimits), handler);
             }
         });

@@ -43,8 +43,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import jdk.net.ExtendedSocketOptions;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -281,9 +283,14 @@ class GatewayTest {
 
     /** Searches the kernel's socket tables, in which state 01 is ESTABLISHED and timer 02 is keepalive. */
     private static boolean peerHasKeepaliveTimer(Socket socket) throws IOException {
-        Pattern row = Pattern.compile(":%04X \\w+:%04X 01 \\S+ 02:".formatted(socket.getPort(), socket.getLocalPort()));
+        int systemIdleSeconds = socket.getOption(ExtendedSocketOptions.TCP_KEEPIDLE);
+        int idleSeconds = systemIdleSeconds == 7200 ? 60 : systemIdleSeconds;
+        Pattern row = Pattern.compile(":%04X \\w+:%04X 01 \\S+ 02:(\\w+)".formatted(socket.getPort(), socket.getLocalPort()));
         for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
-            if (Files.exists(table) && row.matcher(Files.readString(table)).find()) {
+            Matcher timer = row.matcher(Files.exists(table) ? Files.readString(table) : "");
+            if (timer.find()) {
+                long secondsLeft = Long.parseLong(timer.group(1), 16) / 100;
+                assertTrue(secondsLeft <= idleSeconds, "the first probe is due in " + secondsLeft + " s");
                 return true;
             }
         }

@@ -36,7 +36,7 @@ public final class Transport {
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
     Transport(Socket socket, Socket inner) throws IOException {
-        socket.setKeepAlive(true);
+        KeepAlive.enable(socket);
         this.socket = socket;
         this.inner = inner;
         this.streams = new SocketStreams(inner);
