@@ -1,6 +1,8 @@
 package dev.wirecord.net;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -21,9 +23,12 @@ import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
 import dev.wirecord.kafka.ProduceResponse;
 import dev.wirecord.record.RecordBatchBuilder;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,6 +38,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -93,6 +99,44 @@ class KafkaConnectionFailureTest {
             assertInstanceOf(SocketTimeoutException.class, cause);
             assertEquals(stub.address() + " did not respond to HeartbeatRequest within 0.3 s.", cause.getMessage());
             assertSame(cause, failure(broker.send(REQUEST)));
+        }
+    }
+
+    @Test
+    void aRequestTimeoutResetsTheConnection() {
+        assertThrows(
+                SocketException.class,
+                () -> readToEndAfter(SHORT, broker -> assertInstanceOf(SocketTimeoutException.class, failure(broker.send(REQUEST)))));
+    }
+
+    @Test
+    void aRequestTimeoutDoesNotResetAfterAcksZero() {
+        ProduceRequest acksZero = new ProduceRequestBuilder().acks((short) 0).build();
+        assertDoesNotThrow(() -> readToEndAfter(SHORT, broker -> {
+            var unused = broker.send(acksZero);
+            assertInstanceOf(SocketTimeoutException.class, failure(broker.send(REQUEST)));
+        }));
+    }
+
+    @Test
+    void closeDoesNotResetTheConnection() {
+        assertDoesNotThrow(() -> readToEndAfter(Duration.ofSeconds(30), broker -> assertFalse(broker.send(REQUEST).isDone())));
+    }
+
+    /** Runs a client against a silent broker, which then reads until the end of the stream or a reset. */
+    private static void readToEndAfter(Duration requestTimeout, Consumer<KafkaConnection> client) throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            KafkaConnection connection = KafkaConnection.to("127.0.0.1:" + server.getLocalPort())
+                    .versions(List.of(new ApiVersionRange(ApiKeys.HEARTBEAT, 4, 4), new ApiVersionRange(ApiKeys.PRODUCE, 12, 12)))
+                    .requestTimeout(requestTimeout)
+                    .open();
+            try (Socket peer = server.accept()) {
+                try (connection) {
+                    client.accept(connection);
+                }
+                peer.setSoTimeout(30_000);
+                peer.getInputStream().transferTo(OutputStream.nullOutputStream());
+            }
         }
     }
 

@@ -347,6 +347,11 @@ public final class InFlightRequests {
             if (failure != null) {
                 return;
             }
+            // After a network partition, a request that has timed out would arrive behind those of the next connection.
+            // Requests with acks=0 must still arrive, because their calls have succeeded.
+            if (cause instanceof SocketTimeoutException && !hasSentAcksZero) {
+                transport.discardUnsentOnClose();
+            }
             IOException unhandled = isGraceful || reportsUnsent ? config.notHandled(cause) : cause;
             failure = unhandled;
             pending.forEach((exchange, call) -> {

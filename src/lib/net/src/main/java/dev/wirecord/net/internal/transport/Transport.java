@@ -186,6 +186,11 @@ public final class Transport {
         }
     }
 
+    /** Makes {@link #close} reset the connection. Otherwise the operating system keeps sending what was written. */
+    public void discardUnsentOnClose() {
+        close(() -> socket.setSoLinger(true, 0));
+    }
+
     /** Closes the connection at once. TLS sends no close_notify, which would wait for a thread that is stuck in a write. */
     public void close() {
         close(socket);
