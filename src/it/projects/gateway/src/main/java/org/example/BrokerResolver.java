@@ -8,6 +8,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Promise;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -29,12 +30,31 @@ final class BrokerResolver extends AddressResolverGroup<InetSocketAddress> {
             new LinkedBlockingQueue<>(),
             new DefaultThreadFactory("broker-resolver", /* daemon= */ true));
 
+    /** An address and not an index, because DNS servers rotate their records. */
+    private InetAddress current;
+
+    private boolean currentHasFailed;
+
+    /** Makes later connections use the host's next address, because Netty connects to only one. */
+    synchronized void useNextAddress() {
+        currentHasFailed = true;
+    }
+
+    private synchronized InetAddress pick(InetAddress[] addresses) {
+        int index = Arrays.asList(addresses).indexOf(current);
+        if (index < 0 || currentHasFailed) {
+            current = addresses[(index + 1) % addresses.length];
+            currentHasFailed = false;
+        }
+        return current;
+    }
+
     @Override
     protected AddressResolver<InetSocketAddress> newResolver(EventExecutor eventLoop) {
         return new InetNameResolver(eventLoop) {
             @Override
             protected void doResolve(String host, Promise<InetAddress> result) {
-                lookUp(() -> InetAddress.getByName(host), result);
+                lookUp(() -> pick(InetAddress.getAllByName(host)), result);
             }
 
             @Override

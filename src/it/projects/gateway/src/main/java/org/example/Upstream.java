@@ -14,6 +14,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -31,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class Upstream {
 
+    private static final int CONNECT_TIMEOUT_MILLIS = 5000;
     private static final int LATE_RESPONSE_SECONDS = 1;
     private static final int HEALTH_CHECK_TIMEOUT_SECONDS = 5;
     private static final int HEALTH_CHECK_BACKOFF_SECONDS = 1;
@@ -39,6 +41,7 @@ final class Upstream {
     private static final byte[] HEALTH_CHECK_REQUEST = FrameBytes.of(
             CodecRegistry.load().request(ApiKeys.API_VERSIONS).schema(), 0, 0, "gateway-health-check", new byte[0]);
 
+    private final BrokerResolver resolver = new BrokerResolver();
     private final Bootstrap template;
     private final ReadLimits responseLimits;
     private final AtomicBoolean checking = new AtomicBoolean();
@@ -49,8 +52,9 @@ final class Upstream {
         this.responseLimits = responseLimits;
         this.template = new Bootstrap()
                 .channel(NioSocketChannel.class)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .remoteAddress(broker.getHostString(), broker.getPort())
-                .resolver(new BrokerResolver());
+                .resolver(resolver);
     }
 
     boolean isUp() {
@@ -89,6 +93,7 @@ final class Upstream {
                 up = true;
             } else {
                 up = false;
+                resolver.useNextAddress();
                 eventLoop.schedule(() -> checkHealth(eventLoop), HEALTH_CHECK_BACKOFF_SECONDS, TimeUnit.SECONDS);
             }
             if (broker.isOpen()) {

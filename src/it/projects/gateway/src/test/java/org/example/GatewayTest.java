@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -30,6 +31,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -56,6 +58,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -315,6 +318,31 @@ class GatewayTest {
 
             assertFalse(connects(address, removed));
             assertTrue(connects(address, stores.init(renewed, "b", stores.trusted())));
+        }
+    }
+
+    /** A hosts file stands in for DNS, and a port with a full backlog for an address that drops packets. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void movesToTheNextAddressOfABrokerAndKeepsIt(@TempDir Path directory) throws Exception {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.2 broker.test\n127.0.0.1 broker.test\n");
+        int port = routes.get(0).broker().getPort();
+        Gateway.Route route = new Gateway.Route(0, routes.get(0).brokerId(), InetSocketAddress.createUnresolved("broker.test", port));
+        SSLContext tls = KeyStores.SHARED.context("a");
+        try (ServerSocket dead = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.2"));
+                Socket first = new Socket();
+                Socket second = new Socket();
+                MainProcess gateway = MainProcess.start(
+                        "next-address", List.of(route), "-Djdk.net.hosts.file=" + hosts, "-Dsun.net.inetaddr.ttl=0")) {
+            first.connect(dead.getLocalSocketAddress(), 30_000);
+            second.connect(dead.getLocalSocketAddress(), 30_000);
+
+            assertFalse(connects(gateway.bootstrapServers(), tls));
+            Clients.await("the second address", () -> connects(gateway.bootstrapServers(), tls));
+
+            Path rotated = Files.writeString(directory.resolve("rotated"), "127.0.0.1 broker.test\n127.0.0.2 broker.test\n");
+            Files.move(rotated, hosts, StandardCopyOption.ATOMIC_MOVE);
+            assertTrue(connects(gateway.bootstrapServers(), tls));
         }
     }
 

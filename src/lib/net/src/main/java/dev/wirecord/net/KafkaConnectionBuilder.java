@@ -55,8 +55,9 @@ public final class KafkaConnectionBuilder {
      * Sets the timeout of {@link #open}: DNS lookup, TCP, TLS, ApiVersions and authentication together. The addresses of a
      * host share it. It also applies to each re-authentication. The default is 30 seconds.
      *
-     * <p>Addresses are tried in order, each with an equal share of the remaining time. A failed authentication is not
-     * retried.
+     * <p>Addresses are tried in order, each with an equal share of the remaining time. If that share exceeds six seconds, an
+     * address that does not accept the TCP connection within two is tried again after the others. A failed authentication is
+     * not retried.
      *
      * @throws IllegalArgumentException if the timeout is not positive
      */

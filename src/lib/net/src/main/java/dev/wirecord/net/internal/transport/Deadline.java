@@ -29,8 +29,17 @@ public record Deadline(Duration limit, long end) {
         return new Deadline(limit, now + (end - now) / attempts);
     }
 
+    /** Returns this deadline, shortened to the given time from now. */
+    Deadline atMost(Duration time) {
+        return hasTimeLeft(time) ? new Deadline(limit, System.nanoTime() + time.toNanos()) : this;
+    }
+
     boolean hasTimeLeft() {
-        return end - System.nanoTime() > 0;
+        return hasTimeLeft(Duration.ZERO);
+    }
+
+    boolean hasTimeLeft(Duration time) {
+        return end - System.nanoTime() > time.toNanos();
     }
 
     /**

@@ -7,10 +7,13 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -36,6 +39,12 @@ public final class Dialer {
 
     private static final String TCP_STEP = "the TCP connection";
     private static final String TLS_STEP = "the TLS handshake on the open TCP connection";
+
+    /** The timeout of the first TCP connect to an address while another one waits. It allows for one lost SYN. */
+    private static final Duration BRIEF_CONNECT_TIMEOUT = Duration.ofSeconds(2);
+
+    /** With less time for each address, a brief connect would leave too little for the second attempt. */
+    private static final Duration MIN_SHARE_FOR_BRIEF_CONNECT = Duration.ofSeconds(6);
 
     private final Endpoint broker;
     private final @Nullable SSLContext tls;
@@ -82,9 +91,18 @@ public final class Dialer {
     <T> T tryAll(List<InetSocketAddress> addresses, Handshake<T> handshake) throws IOException {
         List<IOException> failures = new ArrayList<>();
         InetSocketAddress slow = null;
-        for (InetSocketAddress address : addresses) {
+        Queue<InetSocketAddress> waiting = new ArrayDeque<>(addresses);
+        boolean hasTimeForTwoRounds = deadline.share(addresses.size()).hasTimeLeft(MIN_SHARE_FOR_BRIEF_CONNECT);
+        for (int turn = 0; !waiting.isEmpty(); turn++) {
+            Deadline attempt = deadline.share(waiting.size());
+            InetSocketAddress address = waiting.remove();
+            boolean isBrief = hasTimeForTwoRounds && turn < addresses.size() && !waiting.isEmpty();
             try {
-                return tryOne(address, deadline.share(addresses.size() - failures.size()), handshake);
+                Socket socket = isBrief ? connectBriefly(address, attempt) : connect(address, attempt);
+                if (socket != null) {
+                    return runHandshakes(socket, attempt, handshake);
+                }
+                waiting.add(address);
             } catch (IOException e) {
                 // Repeating rejected credentials could lock the account.
                 if (e instanceof SaslException || Thread.currentThread().isInterrupted()) {
@@ -100,7 +118,7 @@ public final class Dialer {
         if (slow != null && deadline.hasTimeLeft()) {
             try {
                 // It gets the time that the other addresses did not use.
-                return tryOne(slow, deadline, handshake);
+                return runHandshakes(connect(slow, deadline), deadline, handshake);
             } catch (IOException e) {
                 failures.add(0, e);
             }
@@ -123,8 +141,8 @@ public final class Dialer {
         return failure.getCause() instanceof SocketException && !(failure instanceof SSLException) ? 0 : 2;
     }
 
-    private <T> T tryOne(InetSocketAddress address, Deadline attempt, Handshake<T> handshake) throws IOException {
-        Transport transport = open(address, attempt);
+    private <T> T runHandshakes(Socket socket, Deadline attempt, Handshake<T> handshake) throws IOException {
+        Transport transport = open(socket, attempt);
         try {
             return handshake.run(transport, attempt);
         } catch (Throwable e) {
@@ -133,10 +151,8 @@ public final class Dialer {
         }
     }
 
-    private Transport open(InetSocketAddress address, Deadline attempt) throws IOException {
-        Socket socket = new Socket();
+    private Transport open(Socket socket, Deadline attempt) throws IOException {
         try {
-            connect(socket, address, attempt);
             return new Transport(socket, tls == null ? socket : secure(socket, tls, attempt));
         } catch (Throwable e) {
             Transport.close(socket);
@@ -144,14 +160,31 @@ public final class Dialer {
         }
     }
 
-    private void connect(Socket socket, InetSocketAddress address, Deadline attempt) throws IOException {
+    /** Connects, or returns null if the address is slow. */
+    private @Nullable Socket connectBriefly(InetSocketAddress address, Deadline attempt) throws IOException {
+        try {
+            return connect(address, attempt.atMost(BRIEF_CONNECT_TIMEOUT));
+        } catch (SocketTimeoutException e) {
+            return null;
+        }
+    }
+
+    private Socket connect(InetSocketAddress address, Deadline attempt) throws IOException {
+        Socket socket = new Socket();
+        boolean isReady = false;
         try {
             socket.connect(address, attempt.millisLeft(broker, TCP_STEP));
             socket.setTcpNoDelay(true);
+            isReady = true;
+            return socket;
         } catch (SocketTimeoutException e) {
             throw attempt.isOver(broker, TCP_STEP);
         } catch (IOException e) {
             throw new IOException("Cannot connect to " + broker + ": " + e.getMessage(), e);
+        } finally {
+            if (!isReady) {
+                Transport.close(socket);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -23,6 +24,8 @@ import javax.security.sasl.SaslException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Loopback ports stand in for the addresses of one host. */
 class DialerTest {
@@ -46,6 +49,52 @@ class DialerTest {
         dialer(WAIT_MS).tryAll(addresses, (transport, attempt) -> attempts.add(transport));
         attempts.get(0).out().write(7);
         assertEquals(7, firstByte(working));
+    }
+
+    @Test
+    @Tag("slow")
+    void triesTheNextAddressSoonAndGivesItsHandshakeAFullShare() throws Exception {
+        List<InetSocketAddress> addresses = List.of(withFullBacklog(), address(listen()));
+        long start = System.nanoTime();
+        int millisLeft = dialer(60_000).tryAll(addresses, (transport, attempt) -> {
+            attempts.add(transport);
+            return attempt.millisLeft(BROKER, "the test");
+        });
+        assertTrue(millisSince(start) < 20_000);
+        assertTrue(millisLeft > 10_000, millisLeft + " ms");
+    }
+
+    @Test
+    @Tag("slow")
+    @EnabledOnOs(OS.LINUX)
+    void returnsToAnAddressThatWasSlowToConnect() throws Exception {
+        ServerSocket slow = listen();
+        List<InetSocketAddress> addresses = List.of(fillBacklog(slow), address(listen()));
+        long start = System.nanoTime();
+        Transport connected = dialer(60_000).tryAll(addresses, (transport, attempt) -> {
+            attempts.add(transport);
+            if (attempts.size() == 1) {
+                slow.accept().close();
+                throw new IOException("injected by the test");
+            }
+            return transport;
+        });
+        assertEquals(address(slow), connected.remoteAddress());
+        assertTrue(millisSince(start) < 20_000);
+    }
+
+    @Test
+    @Tag("slow")
+    @EnabledOnOs(OS.LINUX)
+    void dividesAShortTimeoutEqually() throws Exception {
+        List<InetSocketAddress> addresses = List.of(withFullBacklog(), address(listen()), address(listen()));
+        long start = System.nanoTime();
+        dialer(15_000).tryAll(addresses, (transport, attempt) -> attempts.add(transport));
+        assertTrue(millisSince(start) > 4000);
+    }
+
+    private static long millisSince(long start) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
     }
 
     @Test
@@ -133,7 +182,12 @@ class DialerTest {
     }
 
     private InetSocketAddress withFullBacklog() throws IOException {
-        InetSocketAddress address = address(listen());
+        return fillBacklog(listen());
+    }
+
+    /** Makes a port drop connection attempts on Linux. Other systems may refuse them. */
+    private InetSocketAddress fillBacklog(ServerSocket server) {
+        InetSocketAddress address = address(server);
         for (int i = 0; i < 20; i++) {
             Socket socket = new Socket();
             sockets.add(socket);
