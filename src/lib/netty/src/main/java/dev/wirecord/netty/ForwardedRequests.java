@@ -2,6 +2,7 @@ package dev.wirecord.netty;
 
 import dev.wirecord.net.filter.Request;
 import dev.wirecord.net.filter.Response;
+import dev.wirecord.net.internal.relay.AcksZeroRequests;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import java.nio.ByteBuffer;
@@ -23,6 +24,7 @@ final class ForwardedRequests {
     private final SerialTasks tasks;
     private final InFlightLimits limits;
     private final Queue<Pending> pending = new ArrayDeque<>(2);
+    private final AcksZeroRequests acksZero = new AcksZeroRequests();
 
     /** Responses that the filters have not got yet. */
     private final Queue<Received> received = new ArrayDeque<>(2);
@@ -69,6 +71,7 @@ final class ForwardedRequests {
         if (next.request().expectsResponse()) {
             pending.add(next);
         } else {
+            acksZero.add(next.request().correlationId());
             next.response().complete(Response.none());
         }
     }
@@ -90,11 +93,15 @@ final class ForwardedRequests {
 
     /**
      * Gives a frame to the filters that wait for the oldest request's response, now or {@linkplain #deliver later}, and takes
-     * ownership of it in any case.
+     * ownership of it in any case. Drops a response to acks=0.
      *
      * @throws RuntimeException if it is not that response, or exceeds the limits
      */
     void receive(ByteBuf frame) {
+        if (matchAcksZero(frame)) {
+            frame.release();
+            return;
+        }
         Pending oldest = pending.peek();
         if (oldest == null) {
             frame.release();
@@ -109,6 +116,14 @@ final class ForwardedRequests {
         } else {
             received.add(new Received(oldest, response));
         }
+    }
+
+    private boolean matchAcksZero(ByteBuf frame) {
+        if (acksZero.isEmpty() || frame.readableBytes() < 2 * Integer.BYTES) {
+            return false;
+        }
+        int id = frame.getInt(frame.readerIndex() + Integer.BYTES);
+        return pending.stream().noneMatch(sent -> sent.request().correlationId() == id) && acksZero.remove(id);
     }
 
     /**

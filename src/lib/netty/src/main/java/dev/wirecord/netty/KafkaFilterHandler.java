@@ -63,8 +63,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Executors.</b> If you add this handler with an {@code EventExecutorGroup}, set the child option
  * {@code AUTO_READ} to false, so that nothing is read before a busy executor has added the handler.
  *
- * <p><b>Custom relays.</b> A response frame that matches no request closes the channel. Call {@code close()} when the
- * broker's connection ends, and close that connection in {@code channelInactive}, after its pending writes.
+ * <p><b>Custom relays.</b> A response frame that matches no request closes the channel, and a response to {@code acks=0} is
+ * dropped. Call {@code close()} when the broker's connection ends, and close that connection in {@code channelInactive},
+ * after its pending writes.
  *
  * <p><b>Half-close and removal.</b> With half-closure, a request with {@code acks=0} is not lost when the producer
  * closes right after sending it. The {@code ChannelInputShutdownEvent} is not passed on. Removing or replacing this

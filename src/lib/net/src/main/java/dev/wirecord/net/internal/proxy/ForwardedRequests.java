@@ -3,6 +3,7 @@ package dev.wirecord.net.internal.proxy;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
+import dev.wirecord.net.internal.relay.AcksZeroRequests;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -22,11 +23,7 @@ final class ForwardedRequests {
     record Match(PipelineRequest request, CompletableFuture<PipelineResponse> response, boolean isOldest) {}
 
     private final Map<PipelineRequest, CompletableFuture<PipelineResponse>> pending = new LinkedHashMap<>();
-
-    // Their ids are kept as a range, because a producer can send any number of these requests.
-    private long acksZeroCount;
-    private int lowestAcksZeroId = Integer.MAX_VALUE;
-    private int highestAcksZeroId = Integer.MIN_VALUE;
+    private final AcksZeroRequests acksZero = new AcksZeroRequests();
 
     private boolean isClosed;
 
@@ -36,9 +33,7 @@ final class ForwardedRequests {
             return PipelineResponse.close().now();
         }
         if (!request.exchange().expectsResponse()) {
-            acksZeroCount++;
-            lowestAcksZeroId = Math.min(lowestAcksZeroId, request.id().correlationId());
-            highestAcksZeroId = Math.max(highestAcksZeroId, request.id().correlationId());
+            acksZero.add(request.id().correlationId());
             return PipelineResponse.none().now();
         }
         CompletableFuture<PipelineResponse> response = new CompletableFuture<>();
@@ -50,7 +45,7 @@ final class ForwardedRequests {
      * Finds the request for a response.
      *
      * @param head the size prefix and correlation id
-     * @return null for a response to acks=0, which some Kafka-compatible brokers send and no client expects
+     * @return null for a response to acks=0
      * @throws ProtocolException if there is no such request
      */
     synchronized @Nullable Match match(ByteBuffer head) throws ProtocolException {
@@ -62,9 +57,7 @@ final class ForwardedRequests {
             }
             isOldest = false;
         }
-        int id = RequestId.peekResponse(head);
-        if (acksZeroCount > 0 && id >= lowestAcksZeroId && id <= highestAcksZeroId) {
-            acksZeroCount--;
+        if (acksZero.remove(RequestId.peekResponse(head))) {
             return null;
         }
         throw new ProtocolException("a response matches no in-flight request");
@@ -80,7 +73,7 @@ final class ForwardedRequests {
 
     /** Returns whether a client's acks=0 request was forwarded, and no response has confirmed its arrival. */
     synchronized boolean hasAcksZero() {
-        return acksZeroCount > 0 || pending.keySet().stream().anyMatch(PipelineRequest::servesAcksZero);
+        return !acksZero.isEmpty() || pending.keySet().stream().anyMatch(PipelineRequest::servesAcksZero);
     }
 
     /** Makes all pending and later requests close the client's connection. */
