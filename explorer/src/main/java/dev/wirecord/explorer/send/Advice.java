@@ -2,6 +2,7 @@ package dev.wirecord.explorer.send;
 
 import java.io.EOFException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertPathBuilderException;
@@ -71,15 +72,22 @@ final class Advice {
         if (has(failure, CertificateException.class)) {
             return "Check the host name, and the validity period of the broker's certificate.";
         }
-        if (has(failure, EOFException.class) || !has(failure, SSLHandshakeException.class)) {
-            return "If it does not, " + either("omit --tls.", "set security.protocol to PLAINTEXT or SASL_PLAINTEXT.");
+        if (has(failure, SSLHandshakeException.class) && !has(failure, EOFException.class)) {
+            return clientCertificate() + either("", " Also check ssl.enabled.protocols and ssl.cipher.suites.");
         }
-        String handshake = either("", " Also check ssl.enabled.protocols and ssl.cipher.suites.");
-        return (security.hasKey
-                        ? "Check the validity period of the client certificate, and that the broker trusts it."
-                        : "If the listener requires a client certificate (mutual TLS), "
-                                + either("add --keystore FILE.", "set ssl.keystore.location."))
-                + handshake;
+        String setPlaintext = "set security.protocol to PLAINTEXT or SASL_PLAINTEXT.";
+        // A plaintext listener resets the connection, and so does one that rejects the client certificate.
+        if (has(failure, SocketException.class)) {
+            return clientCertificate() + " If the listener does not use TLS, " + either("omit the TLS options.", setPlaintext);
+        }
+        return "If it does not, " + either("omit --tls.", setPlaintext);
+    }
+
+    private String clientCertificate() {
+        return security.hasKey
+                ? "Check the validity period of the client certificate, and that the broker trusts it."
+                : "If the listener requires a client certificate (mutual TLS), "
+                        + either("add --keystore FILE.", "set ssl.keystore.location.");
     }
 
     private String either(String withOptions, String withConfigs) {

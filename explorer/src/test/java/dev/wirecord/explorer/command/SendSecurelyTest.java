@@ -15,12 +15,17 @@ import dev.wirecord.net.KafkaServerBuilder;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -53,7 +58,11 @@ class SendSecurelyTest {
     }
 
     private static Run heartbeat(KafkaServer server, Object... options) {
-        Stream<String> command = Stream.of("send", server.address(), "Heartbeat");
+        return heartbeat(server.address(), options);
+    }
+
+    private static Run heartbeat(String address, Object... options) {
+        Stream<String> command = Stream.of("send", address, "Heartbeat");
         return Run.of(
                 Stream.concat(command, Stream.of(options).map(Object::toString)).toArray(String[]::new));
     }
@@ -97,6 +106,34 @@ class SendSecurelyTest {
                     .expect(0);
 
             assertFails("add --keystore FILE.", heartbeat(server, "--truststore", key.certificatePem()));
+        }
+    }
+
+    @Test
+    void aResetInTheTlsHandshakeNamesBothCauses() throws Exception {
+        assertFails(
+                "(does the listener use TLS? If so, is the client certificate missing, expired or untrusted?)."
+                        + " Check the validity period of the client certificate, and that the broker trusts it."
+                        + " If the listener does not use TLS, omit the TLS options.",
+                heartbeatWithReset("--keystore", key.bothPem()));
+        Path config = Files.writeString(folder.resolve("ssl.properties"), "security.protocol=SSL");
+        assertFails(
+                "If the listener requires a client certificate (mutual TLS), set ssl.keystore.location."
+                        + " If the listener does not use TLS, set security.protocol to PLAINTEXT or SASL_PLAINTEXT.",
+                heartbeatWithReset("--command-config", config));
+    }
+
+    private static Run heartbeatWithReset(Object... options) throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            server.setSoTimeout(30_000);
+            CompletableFuture<Run> run = CompletableFuture.supplyAsync(() -> heartbeat("127.0.0.1:" + server.getLocalPort(), options));
+            try (Socket client = server.accept()) {
+                client.setSoTimeout(30_000);
+                int handshakeRecord = 22;
+                assertEquals(handshakeRecord, client.getInputStream().read());
+                client.setSoLinger(true, 0);
+            }
+            return run.get(30, TimeUnit.SECONDS);
         }
     }
 

@@ -214,9 +214,16 @@ public final class Dialer {
     }
 
     private SSLException tlsFailure(IOException cause) {
+        return new SSLException("TLS handshake with " + broker + " failed: " + cause.getMessage() + hint(cause), cause);
+    }
+
+    private static String hint(IOException failure) {
+        if (failure instanceof SocketException || failure.getCause() instanceof SocketException) {
+            // Kafka closes its socket as soon as it rejects a certificate, so the client may never read the alert.
+            return " (does the listener use TLS? If so, is the client certificate missing, expired or untrusted?)";
+        }
         // A plaintext port closes the connection, or sends bytes that are no TLS record.
-        boolean mayBePlaintext = cause.getCause() instanceof EOFException || !(cause instanceof SSLHandshakeException);
-        String hint = mayBePlaintext ? " (does the listener use TLS?)" : "";
-        return new SSLException("TLS handshake with " + broker + " failed: " + cause.getMessage() + hint, cause);
+        boolean mayBePlaintext = failure.getCause() instanceof EOFException || !(failure instanceof SSLHandshakeException);
+        return mayBePlaintext ? " (does the listener use TLS?)" : "";
     }
 }
