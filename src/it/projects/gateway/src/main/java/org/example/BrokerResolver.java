@@ -34,6 +34,12 @@ final class BrokerResolver extends AddressResolverGroup<InetSocketAddress> {
     private InetAddress current;
 
     private boolean currentHasFailed;
+    private boolean hasSeveralAddresses;
+
+    /** Returns whether the last lookup found more than one address. */
+    synchronized boolean hasSeveralAddresses() {
+        return hasSeveralAddresses;
+    }
 
     /** Makes later connections use the host's next address, because Netty connects to only one. */
     synchronized void useNextAddress() {
@@ -41,6 +47,7 @@ final class BrokerResolver extends AddressResolverGroup<InetSocketAddress> {
     }
 
     private synchronized InetAddress pick(InetAddress[] addresses) {
+        hasSeveralAddresses = addresses.length > 1;
         int index = Arrays.asList(addresses).indexOf(current);
         if (index < 0 || currentHasFailed) {
             current = addresses[(index + 1) % addresses.length];

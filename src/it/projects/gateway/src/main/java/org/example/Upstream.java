@@ -14,7 +14,6 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -32,7 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class Upstream {
 
-    private static final int CONNECT_TIMEOUT_MILLIS = 5000;
+    private static final int FAILOVER_CONNECT_TIMEOUT_MILLIS = 5000;
     private static final int LATE_RESPONSE_SECONDS = 1;
     private static final int HEALTH_CHECK_TIMEOUT_SECONDS = 5;
     private static final int HEALTH_CHECK_BACKOFF_SECONDS = 1;
@@ -52,7 +51,6 @@ final class Upstream {
         this.responseLimits = responseLimits;
         this.template = new Bootstrap()
                 .channel(NioSocketChannel.class)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .remoteAddress(broker.getHostString(), broker.getPort())
                 .resolver(resolver);
     }
@@ -115,6 +113,10 @@ final class Upstream {
         @Override
         public void connect(
                 ChannelHandlerContext broker, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
+            // A single address keeps Netty's 30 seconds, which a burst of thousands of connections can need.
+            if (resolver.hasSeveralAddresses()) {
+                broker.channel().config().setConnectTimeoutMillis(FAILOVER_CONNECT_TIMEOUT_MILLIS);
+            }
             broker.connect(remote, local, promise).addListener(connected -> {
                 if (!connected.isSuccess()) {
                     markDown();

@@ -288,7 +288,8 @@ class GatewayTest {
     private static boolean peerHasKeepaliveTimer(Socket socket) throws IOException {
         int systemIdleSeconds = socket.getOption(ExtendedSocketOptions.TCP_KEEPIDLE);
         int idleSeconds = systemIdleSeconds == 7200 ? 60 : systemIdleSeconds;
-        Pattern row = Pattern.compile(":%04X \\w+:%04X 01 \\S+ 02:(\\w+)".formatted(socket.getPort(), socket.getLocalPort()));
+        Pattern row =
+                Pattern.compile(":%04X \\w+:%04X 01 \\S+ 02:(\\w+)".formatted(socket.getPort(), socket.getLocalPort()));
         for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
             Matcher timer = row.matcher(Files.exists(table) ? Files.readString(table) : "");
             if (timer.find()) {
@@ -327,29 +328,54 @@ class GatewayTest {
     void movesToTheNextAddressOfABrokerAndKeepsIt(@TempDir Path directory) throws Exception {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.2 broker.test\n127.0.0.1 broker.test\n");
         int port = routes.get(0).broker().getPort();
-        Gateway.Route route = new Gateway.Route(0, routes.get(0).brokerId(), InetSocketAddress.createUnresolved("broker.test", port));
+        Gateway.Route route =
+                new Gateway.Route(0, routes.get(0).brokerId(), InetSocketAddress.createUnresolved("broker.test", port));
         SSLContext tls = KeyStores.SHARED.context("a");
         try (ServerSocket dead = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.2"));
-                Socket first = new Socket();
-                Socket second = new Socket();
                 MainProcess gateway = MainProcess.start(
                         "next-address", List.of(route), "-Djdk.net.hosts.file=" + hosts, "-Dsun.net.inetaddr.ttl=0")) {
-            first.connect(dead.getLocalSocketAddress(), 30_000);
-            second.connect(dead.getLocalSocketAddress(), 30_000);
+            fillBacklog(dead);
 
             assertFalse(connects(gateway.bootstrapServers(), tls));
             Clients.await("the second address", () -> connects(gateway.bootstrapServers(), tls));
 
-            Path rotated = Files.writeString(directory.resolve("rotated"), "127.0.0.1 broker.test\n127.0.0.2 broker.test\n");
+            Path rotated =
+                    Files.writeString(directory.resolve("rotated"), "127.0.0.1 broker.test\n127.0.0.2 broker.test\n");
             Files.move(rotated, hosts, StandardCopyOption.ATOMIC_MOVE);
             assertTrue(connects(gateway.bootstrapServers(), tls));
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void waitsLongerForTheOnlyAddressOfABroker() throws IOException {
+        try (ServerSocket busy = new ServerSocket(0, 1, ANY_PORT.getAddress());
+                Gateway gateway = gatewayWithFirstBroker(busy)) {
+            fillBacklog(busy);
+            try (Socket client = send(gateway, API_VERSIONS)) {
+                client.setSoTimeout(6000);
+                assertThrows(SocketTimeoutException.class, client.getInputStream()::read);
+            }
+        }
+    }
+
+    /** Makes a port with a backlog of 1 drop connection attempts. Linux queues two connections, even closed ones. */
+    private static void fillBacklog(ServerSocket port) throws IOException {
+        for (int i = 0; i < 2; i++) {
+            try (Socket socket = new Socket()) {
+                socket.connect(port.getLocalSocketAddress(), 30_000);
+            }
         }
     }
 
     /** Returns false if the gateway closes the connection, and fails if it hangs. */
     private static boolean connects(String address, SSLContext tls) {
         try {
-            KafkaConnection.to(address).tls(tls).connectTimeout(Duration.ofSeconds(25)).open().close();
+            KafkaConnection.to(address)
+                    .tls(tls)
+                    .connectTimeout(Duration.ofSeconds(25))
+                    .open()
+                    .close();
             return true;
         } catch (UncheckedIOException e) {
             assertFalse(e.getCause() instanceof SocketTimeoutException, e::toString);
