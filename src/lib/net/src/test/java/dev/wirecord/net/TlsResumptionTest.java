@@ -44,15 +44,25 @@ class TlsResumptionTest {
     void eachNewConnectionChecksTheClientCertificate(String protocol, boolean usesTickets) throws Exception {
         SSLContext tls = serverContext(usesTickets);
         try (MockBroker cluster = MockBroker.start();
-                KafkaServer server = KafkaServer.builder().tls(tls).requireClientCertificates().start();
-                KafkaProxy proxy = KafkaProxy.builder(cluster.address()).tls(tls).requireClientCertificates().start();
-                MockBroker mock = MockBroker.builder().tls(tls).requireClientCertificates().start()) {
+                KafkaServer server = KafkaServer.builder()
+                        .tls(tls)
+                        .requireClientCertificates()
+                        .start();
+                KafkaProxy proxy = KafkaProxy.builder(cluster.address())
+                        .tls(tls)
+                        .requireClientCertificates()
+                        .start();
+                MockBroker mock = MockBroker.builder()
+                        .tls(tls)
+                        .requireClientCertificates()
+                        .start()) {
             for (String address : List.of(server.address(), proxy.address(), mock.address())) {
                 first.loadInto(tls, first);
                 SSLContext removed = clientContext(protocol);
                 SSLContext renewed = clientContext(protocol);
                 assertAccepted(address, renewed);
-                try (KafkaConnection open = KafkaConnection.to(address).tls(removed).open()) {
+                try (KafkaConnection open =
+                        KafkaConnection.to(address).tls(removed).open()) {
                     first.loadInto(tls, second);
 
                     assertRejected(address, removed);
@@ -69,9 +79,13 @@ class TlsResumptionTest {
     void aSecondHandshakeLeavesNoSessionToResume(String protocol) throws Exception {
         SSLContext tls = serverContext(false);
         SSLContext client = clientContext(protocol);
-        try (KafkaServer server = KafkaServer.builder().tls(tls).requireClientCertificates().start();
+        try (KafkaServer server = KafkaServer.builder()
+                        .tls(tls)
+                        .requireClientCertificates()
+                        .start();
                 SSLSocket socket = (SSLSocket) client.getSocketFactory()
-                        .createSocket("127.0.0.1", URI.create("//" + server.address()).getPort())) {
+                        .createSocket(
+                                "127.0.0.1", URI.create("//" + server.address()).getPort())) {
             socket.setSoTimeout(30_000);
             socket.startHandshake();
             socket.startHandshake();
@@ -81,7 +95,9 @@ class TlsResumptionTest {
                 socket.getOutputStream().write(API_VERSIONS);
                 assertEquals(7, ByteBuffer.wrap(in.readNBytes(in.readInt())).getInt());
             }
-            Await.until("an empty session cache", () -> !tls.getServerSessionContext().getIds().hasMoreElements());
+            Await.until(
+                    "an empty session cache",
+                    () -> !tls.getServerSessionContext().getIds().hasMoreElements());
             first.loadInto(tls, second);
 
             assertRejected(server.address(), client);
@@ -95,11 +111,11 @@ class TlsResumptionTest {
         SSLContext client = clientContext(protocol);
         try (KafkaServer server = KafkaServer.builder().tls(tls).start()) {
             assertAccepted(server.address(), client);
-            // No client trusts this certificate, so a full handshake fails.
-            second.loadInto(tls, first);
+            // The client no longer trusts the server, so a full handshake would fail.
+            first.loadInto(client, second);
 
             assertAccepted(server.address(), client);
-            assertRejected(server.address(), clientContext(protocol));
+            assertRejected(server.address(), first.loadInto(clientContext(protocol), second));
         }
     }
 
@@ -118,19 +134,24 @@ class TlsResumptionTest {
     }
 
     private static void assertAccepted(String address, SSLContext client) {
-        try (KafkaConnection connection = KafkaConnection.to(address).tls(client).open()) {
+        try (KafkaConnection connection =
+                KafkaConnection.to(address).tls(client).open()) {
             assertServed(connection);
         }
     }
 
     private static void assertServed(KafkaConnection connection) {
-        ApiVersionsRequest request =
-                ApiVersionsRequest.builder().clientSoftwareName("test").clientSoftwareVersion("1").build();
+        ApiVersionsRequest request = ApiVersionsRequest.builder()
+                .clientSoftwareName("test")
+                .clientSoftwareVersion("1")
+                .build();
         assertEquals(0, connection.send(request).join().errorCode());
     }
 
     private static void assertRejected(String address, SSLContext client) {
         KafkaConnectionBuilder connection = KafkaConnection.to(address).tls(client);
-        assertInstanceOf(SSLException.class, assertThrows(UncheckedIOException.class, connection::open).getCause());
+        assertInstanceOf(
+                SSLException.class,
+                assertThrows(UncheckedIOException.class, connection::open).getCause());
     }
 }
