@@ -78,7 +78,8 @@ final class Advice {
         String setPlaintext = "set security.protocol to PLAINTEXT or SASL_PLAINTEXT.";
         // A plaintext listener resets the connection, and so does one that rejects the client certificate.
         if (has(failure, SocketException.class)) {
-            return clientCertificate() + " If the listener does not use TLS, " + either("omit the TLS options.", setPlaintext);
+            return clientCertificate() + " If the listener does not use TLS, "
+                    + either("omit the TLS options.", setPlaintext);
         }
         return "If it does not, " + either("omit --tls.", setPlaintext);
     }

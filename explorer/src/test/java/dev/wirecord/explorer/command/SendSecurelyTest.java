@@ -126,7 +126,8 @@ class SendSecurelyTest {
     private static Run heartbeatWithReset(Object... options) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             server.setSoTimeout(30_000);
-            CompletableFuture<Run> run = CompletableFuture.supplyAsync(() -> heartbeat("127.0.0.1:" + server.getLocalPort(), options));
+            CompletableFuture<Run> run =
+                    CompletableFuture.supplyAsync(() -> heartbeat("127.0.0.1:" + server.getLocalPort(), options));
             try (Socket client = server.accept()) {
                 client.setSoTimeout(30_000);
                 int handshakeRecord = 22;

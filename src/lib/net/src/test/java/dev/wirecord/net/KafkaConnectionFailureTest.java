@@ -106,7 +106,9 @@ class KafkaConnectionFailureTest {
     void aRequestTimeoutResetsTheConnection() {
         assertThrows(
                 SocketException.class,
-                () -> readToEndAfter(SHORT, broker -> assertInstanceOf(SocketTimeoutException.class, failure(broker.send(REQUEST)))));
+                () -> readToEndAfter(
+                        SHORT,
+                        broker -> assertInstanceOf(SocketTimeoutException.class, failure(broker.send(REQUEST)))));
     }
 
     @Test
@@ -120,14 +122,17 @@ class KafkaConnectionFailureTest {
 
     @Test
     void closeDoesNotResetTheConnection() {
-        assertDoesNotThrow(() -> readToEndAfter(Duration.ofSeconds(30), broker -> assertFalse(broker.send(REQUEST).isDone())));
+        assertDoesNotThrow(() -> readToEndAfter(
+                Duration.ofSeconds(30),
+                broker -> assertFalse(broker.send(REQUEST).isDone())));
     }
 
     /** Runs a client against a silent broker, which then reads until the end of the stream or a reset. */
     private static void readToEndAfter(Duration requestTimeout, Consumer<KafkaConnection> client) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             KafkaConnection connection = KafkaConnection.to("127.0.0.1:" + server.getLocalPort())
-                    .versions(List.of(new ApiVersionRange(ApiKeys.HEARTBEAT, 4, 4), new ApiVersionRange(ApiKeys.PRODUCE, 12, 12)))
+                    .versions(List.of(
+                            new ApiVersionRange(ApiKeys.HEARTBEAT, 4, 4), new ApiVersionRange(ApiKeys.PRODUCE, 12, 12)))
                     .requestTimeout(requestTimeout)
                     .open();
             try (Socket peer = server.accept()) {

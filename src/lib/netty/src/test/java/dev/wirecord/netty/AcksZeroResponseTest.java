@@ -31,7 +31,8 @@ class AcksZeroResponseTest extends EmbeddedHandlerFixture {
     void dropsOnlyTheResponsesToAcksZero() {
         ByteBuf dropped = produceResponse(1);
 
-        channel.writeOutbound(dropped, direct(heartbeatResponse(2, 0)), direct(heartbeatResponse(3, 0)), produceResponse(4));
+        channel.writeOutbound(
+                dropped, direct(heartbeatResponse(2, 0)), direct(heartbeatResponse(3, 0)), produceResponse(4));
 
         assertClientGot(heartbeatResponse(2, 0), heartbeatResponse(3, 0));
         assertEquals(0, dropped.refCnt());

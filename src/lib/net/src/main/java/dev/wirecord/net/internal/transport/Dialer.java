@@ -223,7 +223,8 @@ public final class Dialer {
             return " (does the listener use TLS? If so, is the client certificate missing, expired or untrusted?)";
         }
         // A plaintext port closes the connection, or sends bytes that are no TLS record.
-        boolean mayBePlaintext = failure.getCause() instanceof EOFException || !(failure instanceof SSLHandshakeException);
+        boolean mayBePlaintext =
+                failure.getCause() instanceof EOFException || !(failure instanceof SSLHandshakeException);
         return mayBePlaintext ? " (does the listener use TLS?)" : "";
     }
 }
