@@ -3,8 +3,8 @@ package dev.wirecord.processor;
 import static dev.wirecord.processor.fixture.Sources.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.wirecord.processor.fixture.OtherJdk;
 import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.support.OtherJdk;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

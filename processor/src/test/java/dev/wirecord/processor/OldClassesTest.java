@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.testing.compile.JavaFileObjects;
-import dev.wirecord.processor.fixture.OtherJdk;
 import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.support.OtherJdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.wirecord.processor.fixture.OtherJdk;
+import dev.wirecord.support.OtherJdk;
 import dev.wirecord.support.Page;
 import java.net.URL;
 import java.net.URLClassLoader;
