@@ -135,6 +135,11 @@ abstract sealed class BatchSettings permits RecordBatchBuilder {
         return records.count() == 0 ? controlWhenEmpty : records.isControl();
     }
 
+    /** Returns whether the batch has no record, and no setting that gives an empty batch a purpose. */
+    final boolean isAccidentallyEmpty() {
+        return records.count() == 0 && lastOffset < 0 && producerId < 0;
+    }
+
     /** How the batch being built is compressed: never without records or with control records. */
     final Compression effectiveCompression() {
         return records.count() == 0 || records.isControl() ? Compression.NONE : compression;

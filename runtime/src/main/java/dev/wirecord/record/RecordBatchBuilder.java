@@ -219,6 +219,10 @@ public final class RecordBatchBuilder extends BatchSettings {
     /**
      * Ends the batch. The next record begins another.
      *
+     * <p>A batch without records still takes its base offset, so a consumer that fetches it skips the record that later
+     * gets that offset. If {@link #recordCount} is 0, use {@link Records#EMPTY} instead, or set {@link #lastOffset} for
+     * a deliberate gap. The first batch in a JVM that has no record, last offset or producer logs a warning.
+     *
      * @return the batch, in its own memory
      * @throws InvalidValueException when settings contradict each other or the records
      * @throws dev.wirecord.error.MissingLibraryException when the records are to be compressed and the library is
@@ -233,7 +237,7 @@ public final class RecordBatchBuilder extends BatchSettings {
 
     /**
      * Ends the batch without copying it, for a program that sends it before it writes the next one. The next record
-     * begins another.
+     * begins another. See {@link #build} for a batch without records.
      *
      * @return the batch, in the builder's memory, which is overwritten when the next one is appended to or built
      * @throws InvalidValueException when settings contradict each other or the records
@@ -248,6 +252,7 @@ public final class RecordBatchBuilder extends BatchSettings {
 
     /**
      * Ends the batch and appends it to {@code out}, which is unchanged if that fails. The next record begins another.
+     * See {@link #build} for a batch without records.
      *
      * @throws InvalidValueException when settings contradict each other or the records
      * @throws dev.wirecord.error.MissingLibraryException when the records are to be compressed and the library is
@@ -281,6 +286,9 @@ public final class RecordBatchBuilder extends BatchSettings {
             batch = compressed;
         }
         putHeader(batch);
+        if (isAccidentallyEmpty()) {
+            EmptyBatchWarning.logOnce();
+        }
         BigEndian.putInt(batch, BatchHeader.LENGTH, end - BatchHeader.PREFIX_SIZE);
         crc.reset();
         crc.update(batch, BatchHeader.ATTRIBUTES, end - BatchHeader.ATTRIBUTES);
