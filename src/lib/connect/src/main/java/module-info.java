@@ -3,6 +3,7 @@
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
 module dev.wirecord.connect {
     requires static org.jspecify;
+    requires static org.slf4j;
     requires com.fasterxml.jackson.databind;
     requires dev.wirecord.json;
     requires transitive connect.api;

@@ -7,8 +7,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Warns once that a sink drops unknown tagged fields. All topics that use one schema config share an instance. */
 final class DroppedFieldsWarning {
 
-    private static final System.Logger LOG = System.getLogger(WirecordConverter.class.getName());
-
     private final String schemaConfig;
     private final AtomicBoolean isLogged = new AtomicBoolean();
 
@@ -18,14 +16,12 @@ final class DroppedFieldsWarning {
 
     void logOnce(String topic, MessageSchema schema) {
         if (isLogged.compareAndSet(false, true)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    VisibleText.of("Dropping unknown tagged fields from topic " + topic + ": the schema "
-                            + schema.name()
-                            + " in " + schemaConfig + " lacks them, so they are new or were removed. If they are new,"
-                            + " update the schema and restart the tasks with"
-                            + " POST /connectors/<name>/restart?includeTasks=true."
-                            + " This is logged once for each task and schema"));
+            ConverterLog.warn(VisibleText.of("Dropping unknown tagged fields from topic " + topic + ": the schema "
+                    + schema.name()
+                    + " in " + schemaConfig + " lacks them, so they are new or were removed. If they are new,"
+                    + " update the schema and restart the tasks with"
+                    + " POST /connectors/<name>/restart?includeTasks=true."
+                    + " This is logged once for each task and schema"));
         }
     }
 }

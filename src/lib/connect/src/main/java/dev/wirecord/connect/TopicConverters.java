@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 final class TopicConverters {
 
     private static final String PREFIX = "topic.";
-    private static final System.Logger LOG = System.getLogger(WirecordConverter.class.getName());
 
     /** The worker reads these itself, and passes them on with the converter's own configs. */
     private static final Set<String> WORKER_CONFIGS = Set.of("converter.type", "plugin.version");
@@ -50,10 +49,8 @@ final class TopicConverters {
         for (String key : keys) {
             if (!names.contains(key) && !key.startsWith(PREFIX) && !WORKER_CONFIGS.contains(key)) {
                 String question = NearestNames.question(key, names);
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "Unknown config " + VisibleText.of(key) + " is ignored"
-                                + (question.isEmpty() ? "" : "; " + question));
+                ConverterLog.warn("Unknown config " + VisibleText.of(key) + " is ignored"
+                        + (question.isEmpty() ? "" : "; " + question));
             }
         }
     }

@@ -6,16 +6,21 @@ import static dev.wirecord.connect.Messages.schemaText;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.wirecord.connect.GenerationsTest.Cart;
 import dev.wirecord.connect.GenerationsTest.First;
 import dev.wirecord.connect.GenerationsTest.Next;
 import dev.wirecord.connect.GenerationsTest.TaggedCart;
 import dev.wirecord.connect.Messages.Payment;
 import dev.wirecord.connect.Messages.Refund;
+import dev.wirecord.json.SchemaJson;
 import dev.wirecord.support.Page;
 import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
 import java.io.IOException;
+import java.lang.module.ModuleFinder;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +29,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.Logger;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.DataException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,5 +128,44 @@ class DroppedFieldsWarningTest {
         converter(Cart.class, "schema.text", schema.replace(" copy-of=Order", ""))
                 .toConnectData("t", stored);
         assertEquals(1, warnings.size());
+    }
+
+    @Test
+    void convertsAndWarnsInAModuleThatCannotReadSlf4j() throws Exception {
+        List<Path> modulePath = new ArrayList<>();
+        for (Class<?> type : List.of(
+                WirecordConverter.class,
+                SchemaJson.class,
+                TaggedFields.class,
+                ObjectMapper.class,
+                JsonParser.class,
+                JsonProperty.class,
+                DataException.class,
+                KafkaException.class)) {
+            modulePath.add(Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI()));
+        }
+        String module = "dev.wirecord.connect";
+        var modules = ModuleLayer.boot()
+                .configuration()
+                .resolve(ModuleFinder.of(modulePath.toArray(Path[]::new)), ModuleFinder.of(), List.of(module));
+        // SLF4J stays on the class path, which only Kafka's automatic modules can read.
+        Class<?> type = ModuleLayer.boot()
+                .defineModulesWithOneLoader(modules, getClass().getClassLoader())
+                .findLoader(module)
+                .loadClass(WirecordConverter.class.getName());
+        Object converter = type.getConstructor().newInstance();
+
+        type.getMethod("configure", Map.class, boolean.class)
+                .invoke(converter, Map.of("schema.text", schemaText(Cart.class), "schemas.enable", "false"), false);
+        Object converted =
+                type.getMethod("toConnectData", String.class, byte[].class).invoke(converter, "t", WITH_NESTED_TAG);
+
+        assertEquals(
+                "Struct{lines=[Struct{count=2}]}",
+                converted.getClass().getMethod("value").invoke(converted).toString());
+        assertEquals(
+                List.of("Unknown config", "Dropping unknown"),
+                Page.matches("WARNING (\\w+ \\w+)", warnings.toString()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.wirecord.connect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.io.IOException;
 import java.util.Properties;
@@ -14,6 +15,13 @@ class PluginJarTest {
         try (ZipFile jar = new ZipFile(System.getProperty("all.jar"))) {
             assertEquals(minorVersion(jar, "jackson-databind"), minorVersion(jar, "jackson-core"));
             assertEquals(minorVersion(jar, "jackson-databind"), minorVersion(jar, "jackson-annotations"));
+        }
+    }
+
+    @Test
+    void doesNotBundleSlf4jWhichWouldHideTheWorkersBinding() throws IOException {
+        try (ZipFile jar = new ZipFile(System.getProperty("all.jar"))) {
+            assertNull(jar.getEntry("org/slf4j/LoggerFactory.class"));
         }
     }
 

@@ -30,11 +30,21 @@ final class Worker implements AutoCloseable {
                 header.converter=org.apache.kafka.connect.storage.StringConverter
                 offset.storage.file.filename=offsets
                 bootstrap.servers=""" + bootstrapServers);
+        Files.writeString(directory.resolve("log4j2.properties"), """
+                appender.file.type=File
+                appender.file.name=file
+                appender.file.fileName=connect.log
+                appender.file.layout.type=PatternLayout
+                appender.file.layout.pattern=%p %X{connector.context}%m%n
+                appender.console.type=Console
+                appender.console.name=console
+                rootLogger=WARN, file, console
+                """);
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-Dlog4j2.level=WARN",
+                "-Dlog4j2.configurationFile=log4j2.properties",
                 Worker.class.getName(),
                 "worker.properties"));
         for (int i = 0; i < connectors.length; i++) {
@@ -65,6 +75,11 @@ final class Worker implements AutoCloseable {
 
     String log() throws IOException {
         return Files.readString(log);
+    }
+
+    /** Returns the file that Log4j writes, which lacks standard error. */
+    String logFile() throws IOException {
+        return Files.readString(log.resolveSibling("connect.log"));
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.wirecord.oracle.broker.SharedBroker;
 import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +65,8 @@ class WorkerTest {
             for (byte[] value : new byte[][] {old, json, current, truncated, null, old}) {
                 producer.send(new ProducerRecord<>("orders", key, value)).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             }
-            producer.send(new ProducerRecord<>("shop.refunds", key, refund)).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            producer.send(new ProducerRecord<>("shop.refunds", key, withUnknownTag(refund)))
+                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
 
         try (Worker worker = start(directory)) {
@@ -88,7 +90,18 @@ class WorkerTest {
                 assertTrue(header(record, "__connect.errors.exception.message").contains("from topic orders: Order"));
             }
             assertTrue(worker.log().contains("expected a Struct or a Map, but was java.lang.String"), worker.log());
+            String log = worker.logFile();
+            assertTrue(log.contains("WARN [sink|task-0] Dropping unknown tagged fields from topic shop.refunds"), log);
+            assertTrue(log.contains("WARN [sink|task-0] Unknown config schemas.enable is ignored"), log);
         }
+    }
+
+    /** Replaces the empty tag section at the end of a value with one that has tag 99. */
+    private static byte[] withUnknownTag(byte[] value) {
+        return ByteBuffer.allocate(value.length + 2)
+                .put(value, 0, value.length - 1)
+                .put(new byte[] {1, 99, 0})
+                .array();
     }
 
     private Worker start(Path directory) throws IOException {
@@ -106,7 +119,7 @@ class WorkerTest {
         return new Worker(
                 directory,
                 servers,
-                sink + "\n" + manual,
+                sink + "\nvalue.converter.schemas.enable=false\n" + manual,
                 source + "\n" + manual.replace("shop.refunds", "shop.refunds-copy"));
     }
 
