@@ -29,8 +29,7 @@ public final class FittedWriter extends Writer {
         for (int i = offset; i < offset + length; i++) {
             line.append(text[i]);
             if (text[i] == '\n') {
-                out.write(WordWrap.fit(line.toString(), width));
-                line.setLength(0);
+                out.write(WordWrap.fit(takeLine(), width));
             }
         }
     }
@@ -38,9 +37,15 @@ public final class FittedWriter extends Writer {
     /** What is no line yet is written as it is: it may be a line that is written over and over. */
     @Override
     public void flush() throws IOException {
-        out.write(line.toString());
-        line.setLength(0);
+        out.write(takeLine());
         out.flush();
+    }
+
+    /** Removes the buffered line before it is written, so that a line that fails is not retried with every later one. */
+    private String takeLine() {
+        String text = line.toString();
+        line.setLength(0);
+        return text;
     }
 
     @Override

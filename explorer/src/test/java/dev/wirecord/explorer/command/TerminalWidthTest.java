@@ -1,10 +1,14 @@
 package dev.wirecord.explorer.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.explorer.command.terminal.Terminal;
 import dev.wirecord.explorer.command.terminal.WordWrap;
+import dev.wirecord.support.Allocation;
+import java.io.IOException;
+import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -79,5 +83,51 @@ class TerminalWidthTest {
             17:22:13.047  127.0.0.1:37422 "rdkafka"  Metadata v4
                           34 ->      84 bytes    172.5 ms  UNKNOWN_TOPIC_OR_PARTITION
             """, WordWrap.fit(line, 80));
+    }
+
+    @Test
+    void wrapsALineOfManyWords() {
+        String twelveWords = "word ".repeat(11) + "word";
+
+        assertEquals(
+                twelveWords + "\n" + ("  " + twelveWords + "\n").repeat(4_999),
+                WordWrap.fit("word ".repeat(60_000), 61));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "\uD83C\uDF75"})
+    void breaksALongWordWithoutCopyingItsRestForEachLine(String letter) {
+        String word = letter.repeat(60 + 58 * 2_000 + 1);
+        String expected =
+                letter.repeat(60) + "\n" + ("  " + letter.repeat(58) + "\n").repeat(2_000) + "  " + letter + "\n";
+
+        Allocation.assertBelow(100L * word.length(), () -> assertEquals(expected, WordWrap.fit(word, 60)));
+    }
+
+    @Test
+    void limitsTheIndentToHalfOfTheWidth() {
+        assertEquals(" ".repeat(30) + "deep\n", WordWrap.fit(" ".repeat(70) + "deep", 60));
+    }
+
+    @Test
+    void aFailedLineDoesNotBlockLaterOnes() throws IOException {
+        StringWriter terminal = new StringWriter() {
+            @Override
+            public void write(String text) {
+                if (text.contains("fails")) {
+                    throw new IllegalStateException(text);
+                }
+                super.write(text);
+            }
+        };
+
+        try (FittedWriter out = new FittedWriter(terminal, 60)) {
+            assertThrows(IllegalStateException.class, () -> out.write("fails\n"));
+            out.write("second\nfails");
+            assertThrows(IllegalStateException.class, out::flush);
+            out.write("fourth\n");
+        }
+
+        assertEquals("second\nfourth\n", terminal.toString());
     }
 }

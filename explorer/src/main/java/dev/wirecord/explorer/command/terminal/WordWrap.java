@@ -12,8 +12,11 @@ import java.util.regex.Pattern;
  */
 public final class WordWrap {
 
-    /** Words with single spaces between them, and the gap before them. An arrow belongs to both sides. */
-    private static final Pattern COLUMN = Pattern.compile("( *)([^ ]+(?:(?: |(?<=->) +)[^ ]+)*)");
+    /**
+     * Words with single spaces between them, and the gap before them. An arrow belongs to both sides. The group is
+     * possessive, because a greedy one recurses for each word.
+     */
+    private static final Pattern COLUMN = Pattern.compile("\\G( *)([^ ]+(?:(?: |(?<=->) +)[^ ]+)*+)");
 
     private static final Pattern WORD = Pattern.compile("( *)([^ ]+)");
     private static final Pattern WIDE_GAP = Pattern.compile("(?<=[^ ]) {2,}");
@@ -59,7 +62,8 @@ public final class WordWrap {
         if (width(line) <= width) {
             return line;
         }
-        int indent = line.length() - line.stripLeading().length();
+        // A deeper indent could leave no column for the text.
+        int indent = Math.min(line.length() - line.stripLeading().length(), width / 2);
         Matcher gap = WIDE_GAP.matcher(line);
         int second = gap.find() ? width(line.substring(0, gap.end())) : width;
         int hanging = second <= width / 3 ? second : indent + 2;
@@ -97,14 +101,17 @@ public final class WordWrap {
         if (line.length() > 0 || (width(words) > room && room < rest)) {
             endLine();
         }
-        String left = words;
-        while (width(left) > room && left.indexOf('\u001b') < 0) {
-            int end = left.offsetByCodePoints(0, room);
-            line.append(left, 0, end);
+        boolean isBreakable = words.indexOf('\u001b') < 0;
+        int start = 0;
+        int remaining = width(words);
+        while (isBreakable && remaining > room) {
+            int end = words.offsetByCodePoints(start, room);
+            line.append(words, start, end);
+            start = end;
+            remaining -= room;
             endLine();
-            left = left.substring(end);
         }
-        line.append(left);
+        line.append(words, start, words.length());
     }
 
     private void endLine() {
