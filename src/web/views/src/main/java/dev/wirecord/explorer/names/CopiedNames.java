@@ -8,7 +8,8 @@ final class CopiedNames {
     private static final Pattern AROUND =
             Pattern.compile("^[\\s\\p{Z}'\"`(\\[]+|(?:\\s*\\(-?[0-9]+\\))?[\\s\\p{Z}'\"`,;:.)\\]]*$");
 
-    private static final Pattern PACKAGE = Pattern.compile("^(?:\\w+\\.)+(?=\\w)");
+    // Possessive, because a greedy group recurses for each repetition.
+    private static final Pattern PACKAGE = Pattern.compile("^(?:\\w+\\.(?=\\w))++");
 
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[\\s\\p{Z}_-]+");
 

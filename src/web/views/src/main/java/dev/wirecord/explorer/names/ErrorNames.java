@@ -30,7 +30,9 @@ public final class ErrorNames {
 
     /** What may be an error in a line: a constant, an exception, or the code that librdkafka and kafka-go print. */
     private static final Pattern IN_LINE = Pattern.compile(
-            "[A-Z]+(?:_[A-Z]+)+|\\w+(?:Exception|Error)\\b|(?<=\\bval=)-?[0-9]{1,9}|(?<=^\\[)[0-9]{1,9}(?=] )");
+            // The lookbehinds keep the search linear in a long word, and the possessive group does not recurse.
+            "(?<![A-Z])[A-Z]+(?:_[A-Z]+)++|(?<!\\w)\\w+(?:Exception|Error)\\b"
+                    + "|(?<=\\bval=)-?[0-9]{1,9}|(?<=^\\[)[0-9]{1,9}(?=] )");
 
     /** Codes from here on are of what happened in librdkafka itself. */
     private static final int LOCAL = -100;
