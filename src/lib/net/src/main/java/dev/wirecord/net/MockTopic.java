@@ -5,7 +5,9 @@ import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.Clock;
 import dev.wirecord.net.mock.ClusterLock;
+import dev.wirecord.net.mock.log.CommittedCounter;
 import dev.wirecord.net.mock.log.CommittedRecords;
+import dev.wirecord.net.mock.log.PartitionLog;
 import dev.wirecord.net.mock.log.Slice;
 import dev.wirecord.net.mock.topic.KeyPartitioner;
 import dev.wirecord.net.mock.topic.Partition;
@@ -24,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -220,10 +223,14 @@ public final class MockTopic {
         return currentRecords();
     }
 
+    private Stream<PartitionLog> logs() {
+        return topics.find(name).map(Topic::partitions).orElse(List.of()).stream()
+                .map(Partition::log);
+    }
+
     private List<MockRecord> currentRecords() {
-        List<Slice> snapshots = lock.call(() -> topics.find(name).map(Topic::partitions).orElse(List.of()).stream()
-                .map(partition -> CommittedRecords.snapshot(partition.log()))
-                .toList());
+        List<Slice> snapshots =
+                lock.call(() -> logs().map(CommittedRecords::snapshot).toList());
         List<MockRecord> records = new ArrayList<>();
         for (int partition = 0; partition < snapshots.size(); partition++) {
             for (Record record : CommittedRecords.of(snapshots.get(partition))) {
@@ -239,7 +246,9 @@ public final class MockTopic {
      * @throws AssertionError if the timeout expires first
      */
     public List<MockRecord> await(int count, Duration limit) {
-        if (!exchanges.await(() -> currentRecords().size() >= count, limit)) {
+        CommittedCounter counter = new CommittedCounter();
+        if (!exchanges.await(
+                () -> lock.call(() -> logs().mapToLong(counter::count).sum() >= count), limit)) {
             throw new AssertionError(
                     "Expected " + count + " records in topic \"" + name + "\" within " + Deadline.seconds(limit)
                             + ", but found " + currentRecords().size() + ".");

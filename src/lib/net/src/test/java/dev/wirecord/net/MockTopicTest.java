@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.kafka.HeartbeatRequest;
@@ -11,12 +12,15 @@ import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.record.RecordHeader;
 import dev.wirecord.record.Records;
+import dev.wirecord.support.Allocation;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -28,6 +32,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The records that a test puts into a topic. */
 class MockTopicTest {
@@ -143,5 +149,45 @@ class MockTopicTest {
                                 () -> compacted.produce(Instant.ofEpochMilli(-1), "k", "v"))
                         .getMessage());
         assertEquals(List.of(), compacted.records());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void awaitDoesNotRereadTheTopicForEachRequest(boolean afterAbort) throws Exception {
+        int count = 2_000;
+        MockTopic topic = kafka.topic("t").create(1);
+        if (afterAbort) {
+            // The topic then has enough offsets from the start, but not enough records.
+            try (var producer = producer("transactional.id", "aborting")) {
+                producer.initTransactions();
+                producer.beginTransaction();
+                send(producer, count, new byte[0]);
+                producer.abortTransaction();
+            }
+        }
+        var allocation = new FutureTask<>(() -> Allocation.once(() ->
+                assertEquals(count, topic.await(count, Duration.ofMinutes(2)).size())));
+        new Thread(allocation).start();
+
+        try (var producer = producer("batch.size", "0")) {
+            send(producer, count, new byte[1_000]);
+        }
+
+        long bytes = allocation.get();
+        assertTrue(bytes < 20_000_000, bytes + " bytes were allocated");
+    }
+
+    private KafkaProducer<byte[], byte[]> producer(String config, String value) {
+        return new KafkaProducer<>(
+                Map.of("bootstrap.servers", kafka.address(), config, value),
+                new ByteArraySerializer(),
+                new ByteArraySerializer());
+    }
+
+    private static void send(KafkaProducer<byte[], byte[]> producer, int count, byte[] value) {
+        for (int i = 0; i < count; i++) {
+            var unused = producer.send(new ProducerRecord<>("t", value));
+        }
+        producer.flush();
     }
 }

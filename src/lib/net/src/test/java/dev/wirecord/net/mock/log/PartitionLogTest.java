@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** The errors are those that kafka-clients get from a broker in the same cases. */
@@ -169,5 +170,32 @@ class PartitionLogTest {
         assertEquals(new FoundOffset(4, -1, 2), log.endOfEpoch(2));
         assertEquals(FoundOffset.NONE, log.endOfEpoch(3));
         assertEquals(FoundOffset.NONE, log.endOfEpoch(-1));
+    }
+
+    @Test
+    void counterAgreesWithTheDecodedRecordsWhileTheLogChanges() {
+        for (int seed = 0; seed < 200; seed++) {
+            Random random = new Random(seed);
+            PartitionLog changing = new PartitionLog(new Storage(100_000, warning -> {}));
+            CommittedCounter counter = new CommittedCounter();
+            List<RecordBatchBuilder> producers = List.of(
+                    new RecordBatchBuilder().producer(0, (short) 0, 0).transactional(true),
+                    new RecordBatchBuilder().producer(1, (short) 0, 0).transactional(true),
+                    new RecordBatchBuilder());
+            for (int step = 0; step < 60; step++) {
+                switch (random.nextInt(9)) {
+                    case 0 -> changing.deleteBefore(random.nextLong(changing.highWatermark() + 1));
+                    case 1 -> changing.holdHighWatermark(random.nextBoolean());
+                    case 2, 3, 4 -> changing.endTransaction(random.nextInt(2), (short) 0, random.nextBoolean(), 0, 50);
+                    default ->
+                        changing.append(fill(producers.get(random.nextInt(3)), 1, random.nextInt(1, 4)), USUAL, 50);
+                }
+                if (random.nextBoolean()) {
+                    int decoded = CommittedRecords.of(CommittedRecords.snapshot(changing))
+                            .size();
+                    assertEquals(decoded, counter.count(changing), "seed " + seed + ", step " + step);
+                }
+            }
+        }
     }
 }
