@@ -25,6 +25,10 @@ class LockWorkflowTest extends LockScriptFixture {
     private static final String STRICT_CI =
             "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-strict.sh");
 
+    /** The fourth script, which passes the new names of {@code wire.overrides} to the processor. */
+    private static final String OVERRIDES_CI =
+            "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-overrides.sh");
+
     /** Deploys a tagged field, and then reverts its commit on a branch. */
     @BeforeEach
     void revertADeployedField() throws Exception {
@@ -183,5 +187,18 @@ class LockWorkflowTest extends LockScriptFixture {
         assertPasses("mvn compile && git commit -qam edit");
 
         assertEquals(new Result(0, "Checked wire.lock.\n"), run(STRICT_CI));
+    }
+
+    @Test
+    void withTheOverridesScriptARevertedFieldFailsWithoutItsLine() throws Exception {
+        Result reverted = run(OVERRIDES_CI);
+        assertEquals(1, reverted.status());
+        assertTrue(reverted.output().contains("`Order.Coupon: <reason>`"), reverted.output());
+
+        assertPasses("echo 'Order.Coupon: never deployed' > wire.overrides && git add . && git commit -qm Override");
+        Result overridden = run(OVERRIDES_CI);
+        assertEquals(0, overridden.status(), overridden.output());
+        assertTrue(overridden.output().endsWith("Checked wire.lock.\n"), overridden.output());
+        assertEquals("", run("git status --porcelain").output());
     }
 }
