@@ -11,6 +11,9 @@ set -efu
 IFS='
 '
 
+# The version of the processor's checks. A later processor reports its newer checks only as notes.
+rules='# rules 2'
+
 # For Gradle, replace this command. It must compile every module, so it must not use cached classes.
 build() {
     mvn clean verify "-Dlock.mode=strict" "-Dlock.base=wire.lock.base" "-Dmaven.build.cache.enabled=false"
@@ -91,7 +94,7 @@ base_of() {
 write_files() {
     for lock in $locks; do
         base_of "$lock" >"$lock.base"
-        printf '%s\n' "$overrides" >"$lock.base.overrides"
+        printf '%s\n' "$rules" "$overrides" >"$lock.base.overrides"
     done
 }
 
@@ -101,12 +104,13 @@ remove_files() {
     done
 }
 
-# A build also passes if the processor never ran, or is too old to read the overrides.
+# A build also passes if the processor never ran, or is too old to apply these rules.
 check_receipts() {
     [ -n "$locks" ] || echo "No wire.lock is committed below this directory, so nothing was compared."
     for lock in $locks; do
         [ -e "$lock.base.checked" ] || fail "No compilation checked all of $lock. Check its module's compiler arguments."
-        [ -s "$lock.base.checked" ] || fail "The processor that checked $lock is older than this script. Upgrade Wirecord."
+        grep -qxF -e "$rules" -- "$lock.base.checked" ||
+            fail "The processor that checked $lock is older than this script. Upgrade Wirecord."
         if [ "$BASE" = none ]; then
             echo "$lock is up to date. BASE is none, so nothing was compared."
         else

@@ -45,9 +45,9 @@ public final class Diagnostics {
         }
     }
 
-    /** Reports a note as an error with the same id, followed by advice on how to pass the build. */
-    public void reportAsError(SourceAnchor anchor, ProblemType note, String advice, Object... facts) {
-        found.add(new Found(anchor, Kind.ERROR, note.text(anchor.place(), facts) + " " + advice, true));
+    /** Reports a problem with the given severity in place of its own, followed by more advice. */
+    public void reportAs(Kind kind, SourceAnchor anchor, ProblemType problem, String advice, Object... facts) {
+        found.add(new Found(anchor, kind, problem.text(anchor.place(), facts) + " " + advice, true));
     }
 
     /** Reports an exception of the processor itself. It is no {@link ProblemType}, because no known input causes it. */

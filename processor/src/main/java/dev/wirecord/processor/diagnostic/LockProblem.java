@@ -50,7 +50,7 @@ public enum LockProblem implements ProblemType {
     LOCK_JAVA_TYPE(
             "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`. %s."),
     LOCK_BASE_CHANGED(
-            "%s has %s in the base lock, but the wire lock now has %s, probably after a revert. Restore the lock with `git checkout <base commit> -- %s` in its directory, and run a clean build. The lock then remembers what was deployed, or shows how to make the edit."),
+            "%s has %s in the base lock, but the wire lock now has %s, probably after a revert or a merge.%s Restore the lock with `git checkout <base commit> -- %s` in its directory, and run a clean build. The lock then remembers what was deployed, or shows how to make the edit."),
     LOCK_BASE_REMOVED(
             "%s was removed, so stored values are now read without it. If it was moved or has a new type, keep it, and derive the new field from it."),
     LOCK_BASE_JAVA_TYPE(

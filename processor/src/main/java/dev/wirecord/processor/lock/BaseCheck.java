@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
  */
 final class BaseCheck {
 
+    /** The version of the CI rules that rejects a renumbered field. */
+    private static final int RENUMBERING_RULES = 2;
+
     private final String lock;
     private final LockedMessage before;
     private final LockedMessage now;
@@ -75,11 +78,12 @@ final class BaseCheck {
             report(place.path(), "untagged " + names(positional), "untagged " + names(others));
             // The override of a struct must not hide the differences of its fields.
             if (usesOverrides) {
-                positional.forEach(field -> field.findIn(others).ifPresent(other -> compare(field, other, place)));
+                positional.forEach(
+                        field -> field.findIn(others).ifPresent(other -> compare(field, other, later, place)));
             }
         } else {
             for (int i = 0; i < positional.size(); i++) {
-                compare(positional.get(i), others.get(i), place);
+                compare(positional.get(i), others.get(i), later, place);
             }
         }
         for (LockedField field : earlier) {
@@ -89,12 +93,14 @@ final class BaseCheck {
                                 each.tag() == field.tag() && each.tagged().contains(place.version()))
                         .findFirst()
                         .ifPresentOrElse(
-                                other -> compare(field, other, place), () -> report(place, field, "no such tag"));
+                                other -> compare(field, other, later, place),
+                                () -> report(place, field, "no such tag"));
             }
         }
     }
 
-    private void compare(LockedField field, LockedField other, Place place) {
+    /** Compares a field with {@code other}, the one of the {@code later} fields that has its tag or position. */
+    private void compare(LockedField field, LockedField other, List<LockedField> later, Place place) {
         int version = place.version();
         boolean usesDefault = place.isOmittable()
                 || field.facts().retired()
@@ -118,8 +124,11 @@ final class BaseCheck {
             if (!usesOverrides || !hasComparableMembers) {
                 return;
             }
-        } else if (usesOverrides && place.isLive()) {
-            checkLoss(field, other, path);
+        } else if (place.isLive()) {
+            checkRenumbering(field, other, later, place);
+            if (usesOverrides) {
+                checkLoss(field, other, path);
+            }
         }
         lostConstant(field.meaning(), other.meaning())
                 .ifPresent(constant -> report(path, constant, "no such constant"));
@@ -132,6 +141,29 @@ final class BaseCheck {
                         place.versions().intersect(field.versions()),
                         usesDefault && !field.isEmptyByDefault(),
                         place.isLive() && other.isLive()));
+    }
+
+    /** Reports another name in a field's place if the struct still has that field, so that it was not renamed. */
+    private void checkRenumbering(LockedField field, LockedField other, List<LockedField> later, Place place) {
+        // A retired field reads nothing, and a new field may take its name.
+        if (field.name().equals(other.name()) || !other.isLive()) {
+            return;
+        }
+        for (LockedField moved : later) {
+            // If both fields hold one record, and that has changed too, only their current types are equal.
+            if (moved.name().equals(field.name())
+                    && (Renames.haveSameType(field, moved) || Renames.haveSameType(other, moved))) {
+                String both = quoted(moved) + ", and reads its old values as " + quoted(other);
+                // Restoring the lock is not enough: a build accepts another name in the old versions as a rename.
+                String advice = " In the source, give " + field.name() + " its old tag or versions, and " + other.name()
+                        + " new ones.";
+                differences.add(new BaseDifference(
+                        place.pathOf(field),
+                        LockProblem.LOCK_BASE_CHANGED,
+                        List.of(place.path(), quoted(field), both, advice, lock),
+                        RENUMBERING_RULES));
+            }
+        }
     }
 
     /** Checks a field whose layout is the same, but whose stored values may no longer be read as they were. */
@@ -195,11 +227,11 @@ final class BaseCheck {
     }
 
     private void report(String path, String earlier, String later) {
-        add(path, LockProblem.LOCK_BASE_CHANGED, path, earlier, later, lock);
+        add(path, LockProblem.LOCK_BASE_CHANGED, path, earlier, later, "", lock);
     }
 
     private void report(Place place, LockedField field, String later) {
-        add(place.pathOf(field), LockProblem.LOCK_BASE_CHANGED, place.path(), quoted(field), later, lock);
+        add(place.pathOf(field), LockProblem.LOCK_BASE_CHANGED, place.path(), quoted(field), later, "", lock);
     }
 
     private void add(String name, LockProblem problem, Object... facts) {

@@ -8,5 +8,11 @@ import java.util.List;
  *
  * @param name the message or field, as a line of {@code wire.overrides} names it
  * @param facts the arguments of the problem's message
+ * @param rules the first version of the CI rules in which it is an error
  */
-record BaseDifference(String name, LockProblem problem, List<Object> facts) {}
+record BaseDifference(String name, LockProblem problem, List<Object> facts, int rules) {
+
+    BaseDifference(String name, LockProblem problem, List<Object> facts) {
+        this(name, problem, facts, Overrides.FIRST_RULES);
+    }
+}

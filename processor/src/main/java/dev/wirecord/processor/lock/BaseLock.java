@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import javax.tools.Diagnostic.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** The earlier lock that {@code wirecord.lock.base} names. */
@@ -24,6 +25,9 @@ final class BaseLock {
     /** The advice for the CI scripts of earlier releases, which do not read {@code wire.overrides}. */
     private static final String OVERRIDE_ADVICE =
             "If it is deliberate, add the line `Wire-Lock-Override: <reason>` to a commit message.";
+
+    private static final String UPGRADE_ADVICE =
+            "To make this an error in CI, use the check-lock.sh of this Wirecord release.";
 
     private final String file;
     private final String lockName;
@@ -113,11 +117,17 @@ final class BaseLock {
     }
 
     private void report(BaseDifference difference, SourceAnchor anchor) {
+        if (overrides != null && overrides.waives(difference)) {
+            return;
+        }
         Object[] facts = difference.facts().toArray();
-        if (overrides != null) {
+        int rules = overrides == null ? Overrides.FIRST_RULES : overrides.rules();
+        if (difference.rules() > rules) {
+            diagnostics.reportAs(Kind.NOTE, anchor, difference.problem(), UPGRADE_ADVICE, facts);
+        } else if (overrides != null) {
             overrides.require(difference, anchor);
         } else if (isStrict && difference.problem() == LockProblem.LOCK_BASE_UNLOCKED) {
-            diagnostics.reportAsError(anchor, difference.problem(), OVERRIDE_ADVICE, facts);
+            diagnostics.reportAs(Kind.ERROR, anchor, difference.problem(), OVERRIDE_ADVICE, facts);
         } else {
             diagnostics.report(anchor, difference.problem(), facts);
         }
@@ -125,12 +135,12 @@ final class BaseLock {
 
     /**
      * Writes the file by which a CI script tells a passed check from one that never ran. It is empty unless the overrides
-     * were read, so the script also detects a processor that ignores them.
+     * were read, so the script also detects a processor that ignores them or lacks its rules.
      */
     void writeReceipt(SourceAnchor anchor) {
         String receipt = file + ".checked";
         try {
-            Files.writeString(Path.of(receipt), overrides == null ? "" : "overrides\n");
+            Files.writeString(Path.of(receipt), overrides == null ? "" : overrides.receipt());
         } catch (IOException e) {
             diagnostics.report(
                     anchor,

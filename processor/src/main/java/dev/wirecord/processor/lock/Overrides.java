@@ -13,7 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.tools.Diagnostic.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,22 +25,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class Overrides {
 
+    /** The version of the CI rules for a script that requests none. */
+    static final int FIRST_RULES = 1;
+
+    private static final int LATEST_RULES = 2;
+    private static final String RULES_PREFIX = "# rules ";
+    private static final Pattern RULES_LINE = Pattern.compile(RULES_PREFIX + "([1-9][0-9]{0,8})");
+
+    private final int rules;
     private final Set<String> names;
     private final Map<BaseDifference, SourceAnchor> missing = new LinkedHashMap<>();
 
-    private Overrides(Set<String> names) {
-        this.names = names;
+    private Overrides(String text) {
+        Matcher requested = RULES_LINE.matcher(text.lines().findFirst().orElse(""));
+        this.rules = requested.matches() ? Math.min(Integer.parseInt(requested.group(1)), LATEST_RULES) : FIRST_RULES;
+        this.names = text.lines().collect(Collectors.toSet());
     }
 
-    /** Reads one name per line. Returns null without the file, which the scripts of earlier releases do not write. */
+    /**
+     * Reads one name per line, after an optional line with the version of the rules. Returns null without the file, which
+     * the oldest scripts do not write.
+     */
     static @Nullable Overrides read(String file, SourceAnchor anchor, Diagnostics diagnostics) {
         if (!new File(file).exists()) {
             return null;
         }
         try {
             // Unlike readString, this accepts a line in another encoding, which then matches no name.
-            String text = new String(Files.readAllBytes(Path.of(file)), UTF_8);
-            return new Overrides(text.lines().collect(Collectors.toSet()));
+            return new Overrides(new String(Files.readAllBytes(Path.of(file)), UTF_8));
         } catch (IOException e) {
             diagnostics.report(
                     anchor, LockProblem.LOCK_FILE, file, "read", e.getClass().getSimpleName());
@@ -45,11 +60,24 @@ final class Overrides {
         }
     }
 
-    /** Records a difference as an error, unless the change has a line with its name. */
+    /** Returns the version of the rules to apply: the requested one, or the latest if the script is newer. */
+    int rules() {
+        return rules;
+    }
+
+    /** Returns the text that tells the script which rules were applied. */
+    String receipt() {
+        return RULES_PREFIX + rules + "\n";
+    }
+
+    /** Returns whether the change has a line with the name of a difference. */
+    boolean waives(BaseDifference difference) {
+        return names.contains(difference.name());
+    }
+
+    /** Records a difference that lacks its line as an error. */
     void require(BaseDifference difference, SourceAnchor anchor) {
-        if (!names.contains(difference.name())) {
-            missing.putIfAbsent(difference, anchor);
-        }
+        missing.putIfAbsent(difference, anchor);
     }
 
     /** Reports the recorded errors. The first one lists all lines, because compilers print only 100 errors. */
@@ -62,7 +90,8 @@ final class Overrides {
             BaseDifference difference = error.getKey();
             String advice =
                     "If it is deliberate, add a new line to wire.overrides: `" + line(difference) + "`." + summary;
-            diagnostics.reportAsError(
+            diagnostics.reportAs(
+                    Kind.ERROR,
                     error.getValue(),
                     difference.problem(),
                     advice,

@@ -2,6 +2,7 @@ package dev.wirecord.processor.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.processor.fixture.Workspace;
 import dev.wirecord.support.Page;
@@ -26,6 +27,8 @@ class OverridesTest extends CopyFixture {
                 "shop.Order",
                 declaration
                         .replace("EVENT", "@KafkaEvent(byName = true) record")
+                        .replaceAll("TAG(\\d)", "@KafkaField(tag = $1)")
+                        .replaceAll("FROM(\\d)", "@KafkaField(versions = \"$1+\")")
                         .replace(
                                 "ADAPTER",
                                 "{ static long toWire(Date d) { return 0; } static Date fromWire(long n) { return null; } }"));
@@ -49,7 +52,7 @@ class OverridesTest extends CopyFixture {
     private List<String> missing(JavaFileObject source, List<String> overrides) throws IOException {
         Path receipt = folder.resolve("base.checked");
         Files.deleteIfExists(receipt);
-        Files.write(folder.resolve("base.overrides"), overrides);
+        Files.writeString(folder.resolve("base.overrides"), "# rules 2\n" + String.join("\n", overrides));
         String log = mode("strict").compile(source);
         List<String> names = Page.matches("([\\w.]+): <reason>", log).stream()
                 .distinct()
@@ -127,6 +130,72 @@ class OverridesTest extends CopyFixture {
         build(source(edited));
 
         assertNeeds(names, source(edited));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            (TAG0 int a) {} | (TAG0 int b, TAG1 int a) {} | Order.A
+            (FROM2 int a) {} | (FROM2 int b, FROM3 int a) {} | Order.A
+            (FROM2 int a) {} | (FROM2 int b, TAG0 int a) {} | Order.A
+            (TAG0 int a, TAG1 int b) {} | (TAG1 int a, TAG0 int b) {} | Order.A Order.B
+            (List<L> l) {} record L(TAG0 int a) {} | (List<L> l) {} record L(TAG0 int b, TAG1 int a) {} | Order.L.A
+            (TAG0 L a) {} record L(int x) {} | (TAG0 L b, TAG1 L a) {} record L(int x, TAG0 int y) {} | Order.A
+            (TAG0 String a) {} | (TAG0 S b, TAG1 String a) {} enum S { X } | Order.A
+            (TAG0 int a) {} | (TAG0 int renamed, TAG1 int b) {} | ''
+            (TAG0 int a) {} | (TAG0 int renamed, TAG1 long a) {} | ''
+            (TAG0 Integer a) {} | (TAG0 Integer renamed, TAG1 Long a) {} | ''
+            (TAG0 int a) {} | (TAG1 int a) { @KafkaRetired record R(TAG0 int oldA) {} } | ''
+            """)
+    void aRenumberedFieldNeedsALine(String released, String merged, String names) throws IOException {
+        assertNeeds(names, merge(released, merged));
+    }
+
+    @Test
+    void theAdviceForARenumberedFieldPassesWithoutALine() throws IOException {
+        JavaFileObject merged = merge("(FROM2 int a) {}", "(FROM2 int b, FROM3 int a) {}");
+        Files.writeString(folder.resolve("base.overrides"), "# rules 2\n");
+        assertRejected("give A its old tag or versions, and B new ones. Restore the lock", mode("strict"), merged);
+
+        JavaFileObject fixed = source("@KafkaEvent(versions = \"1-3\") record Order(FROM3 int b, FROM2 int a) {}");
+        Files.writeString(lock(), Files.readString(folder.resolve("base")));
+        build(fixed);
+        assertNeeds("", fixed);
+    }
+
+    @Test
+    void aRenumberedFieldIsANoteUnlessTheScriptRequestsItsRule() throws IOException {
+        JavaFileObject merged = merge("(TAG0 int a) {}", "(TAG0 int b, TAG1 int a) {}");
+        List<String> note = List.of("[LockBaseChanged] shop.Order has \"A int32 1+ tag 0\" in the base lock, but the"
+                + " wire lock now has \"A int32 1+ tag 1\", and reads its old values as \"B int32 1+ tag 0\"");
+        assertNotes(note, mode("check"), merged);
+        assertNotes(note, mode("strict"), merged);
+
+        Files.writeString(folder.resolve("base.overrides"), "\n");
+        assertNotes(note, mode("strict"), merged);
+        assertTrue(Files.size(folder.resolve("base.checked")) > 0);
+
+        Files.writeString(folder.resolve("base.overrides"), "shop.Order.A\n");
+        assertNotes(List.of(), mode("strict"), merged);
+    }
+
+    @Test
+    void aNewerScriptGetsTheLatestRulesAndAReceiptThatNamesThem() throws IOException {
+        JavaFileObject merged = merge("(TAG0 int a) {}", "(TAG0 int b, TAG1 int a) {}");
+        Files.writeString(folder.resolve("base.overrides"), "# rules 10\n");
+        assertRejected("`shop.Order.A: <reason>`", mode("strict"), merged);
+
+        Files.writeString(folder.resolve("base.overrides"), "# rules 10\nshop.Order.A\n");
+        assertCompiles(mode("strict"), merged);
+        assertEquals("# rules 2\n", Files.readString(folder.resolve("base.checked")));
+    }
+
+    /** Releases an event, and returns its merged source, whose lock does not derive from the released one. */
+    private JavaFileObject merge(String released, String merged) throws IOException {
+        release(source("@KafkaEvent(versions = \"1-2\") record Order" + released));
+        Files.delete(lock());
+        JavaFileObject source = source("@KafkaEvent(versions = \"1-3\") record Order" + merged);
+        build(source);
+        return source;
     }
 
     @Test

@@ -27,8 +27,8 @@ class LockScriptTest extends LockScriptFixture {
             mvn() {
                 for file in $(git ls-files '*wire.lock'); do
                     sed 's/^/base=/' "$file.base"
-                    sed 's/^/name=/' "$file.base.overrides"
-                    echo overrides > "$file.base.checked"
+                    sed '1d; s/^/name=/' "$file.base.overrides"
+                    head -n 1 "$file.base.overrides" > "$file.base.checked"
                 done
             }
             """;
@@ -95,9 +95,10 @@ class LockScriptTest extends LockScriptFixture {
     }
 
     @Test
-    void rejectsTheEmptyReceiptOfAnOlderProcessor() throws Exception {
+    void rejectsTheReceiptsOfOlderProcessors() throws Exception {
         commit(":");
         assertFails("mvn() { : > wire.lock.base.checked; }; BASE=main", "is older than this script");
+        assertFails("mvn() { echo overrides > wire.lock.base.checked; }; BASE=main", "is older than this script");
     }
 
     @Test
@@ -143,6 +144,22 @@ class LockScriptTest extends LockScriptFixture {
         commit("mvn compile");
 
         assertPasses("BASE=main\n" + SCRIPT);
+    }
+
+    @Test
+    void aMergeThatRenumbersAFieldFailsButTheReleasedScriptOnlyPrintsANote() throws Exception {
+        write("@KafkaField(tag = 0) int warehouse", "");
+        commit("mvn compile");
+        write("@KafkaField(tag = 0) int limit, @KafkaField(tag = 1) int warehouse", "");
+        commit("git branch -f main && rm wire.lock && mvn compile");
+
+        Result current = run("BASE=main\n" + SCRIPT);
+        assertEquals(1, current.status());
+        assertTrue(current.output().contains("`Order.Warehouse: <reason>`"), current.output());
+
+        Result released = run("BASE=main\n" + Repository.read("src/it/api/released/check-lock-overrides.sh"));
+        assertEquals(0, released.status(), released.output());
+        assertTrue(released.output().contains("Note: [LockBaseChanged]"), released.output());
     }
 
     private void commit(String edit) throws Exception {
