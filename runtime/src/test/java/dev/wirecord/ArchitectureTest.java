@@ -73,7 +73,7 @@ class ArchitectureTest {
             Map.entry("record", Set.of("compression", "error", "io")),
             Map.entry("rejection", Set.of("explain", "io", "logical", "plan", "schema")),
             Map.entry("schema", Set.of("error", "logical", "type")),
-            Map.entry("schemafile", Set.of("logical", "schema")),
+            Map.entry("schemafile", Set.of("frame", "logical", "schema")),
             Map.entry("type", Set.of("error", "io")),
             Map.entry("walk", Set.of("error", "io", "logical", "schema", "type")));
 

@@ -12,6 +12,7 @@ public final class SchemaAttributes {
             "validVersions",
             "deprecatedVersions",
             "flexibleVersions",
+            SchemaHeaders.ATTRIBUTE,
             "fields",
             "commonStructs",
             "listeners",

@@ -1,5 +1,5 @@
 /**
- * Lexical rules of Kafka's schema files, shared by the processor's importer and the run-time loader in wirecord-json.
+ * Rules of Kafka's schema files, shared by the processor's importer and the run-time loader in wirecord-json.
  * This package is not API.
  */
 package dev.wirecord.schemafile;

@@ -60,6 +60,16 @@ class SchemasOptionTest {
     }
 
     @Test
+    void headerVersionsAreCheckedAndOtherwiseIgnored() throws IOException {
+        copy("QuoteRequest", "9000", "9000, \"headerVersions\": {\"0+\": \"3\"}");
+        assertEquals(
+                run(SCHEMAS, "schema Quote").expect(0), Run.of("schema", "Quote", "--schemas=" + directory, SCHEMAS));
+
+        copy("QuoteRequest", "9000", "9000, \"headerVersions\": {\"0+\": \"4\"}");
+        assertContains(error(), "gives version 0 request header 4, but Wirecord writes header 2");
+    }
+
+    @Test
     void directoriesAndClassesCanBeCombined() throws IOException {
         copy("Sale", "\"Sale\"", "\"Heartbeat\"");
 

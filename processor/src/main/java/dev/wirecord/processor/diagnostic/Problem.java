@@ -135,6 +135,8 @@ public enum Problem implements ProblemType {
             "Unknown attribute \"%s\". Correct its name or upgrade Wirecord. Remove it only if it does not affect the wire format."),
     SCHEMA_ATTRIBUTE_MISSING("The attribute \"%s\" is missing or blank. Write %s."),
     SCHEMA_VALUE("\"%s\" is not a valid value of the attribute \"%s\". Write %s."),
+    SCHEMA_HEADER(
+            "%s. Correct the attribute. If a version needs another header, upgrade Wirecord or remove that version from `validVersions`."),
     /** A note: schemas of a fork are right as they are. */
     SCHEMA_ENTITY_TYPE(Kind.NOTE, "Unknown entity type \"%s\". It does not affect the wire format, and is ignored."),
     /** A note: Kafka's generator makes classes of such a schema, which are good for their bytes alone. */

@@ -8,7 +8,9 @@ import dev.wirecord.schemafile.RangeText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -142,6 +144,17 @@ final class SchemaObject {
         List<String> texts = new ArrayList<>();
         array(name).forEach(each -> texts.add(each.text()));
         return has(name) ? written(name, texts) : absent(texts);
+    }
+
+    /** Returns the entries of an object as texts, in the order of the file. */
+    Located<Map<String, String>> entries(String name) {
+        Map<String, String> entries = new LinkedHashMap<>();
+        if (!has(name)) {
+            return absent(entries);
+        }
+        JsonValue object = json.members().get(name);
+        object.members().forEach((key, value) -> entries.put(key, value.text()));
+        return object.isObject() ? written(name, entries) : misfit(name, "an object in braces", entries);
     }
 
     /** The objects in brackets, each of which describes what the path and its name say. */

@@ -3,6 +3,7 @@ package dev.wirecord.processor.schemas;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.palantir.javapoet.ClassName;
 import dev.wirecord.processor.declaration.MessageDeclaration;
+import dev.wirecord.processor.declaration.Ranges;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
@@ -12,9 +13,11 @@ import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.schemafile.MessageComments;
 import dev.wirecord.schemafile.SchemaAttributes;
+import dev.wirecord.schemafile.SchemaHeaders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -82,6 +85,7 @@ public final class SchemaReader {
             diagnostics.report(apiKey.anchor(), Problem.SCHEMA_KEY_MISSING, typeName.value());
         }
         Located<String> flexible = flexible(schema, versions);
+        checkHeaders(schema, type, apiKey.value(), versions, flexible);
         ClassName className =
                 ClassName.get(packageName, record == null ? MemberNames.recordName(name.value()) : record);
         StructReader structs = new StructReader(className, !flexible.value().equals("none"), diagnostics);
@@ -127,6 +131,22 @@ public final class SchemaReader {
         } catch (IllegalArgumentException e) {
             // Checks will report what is no range.
             return false;
+        }
+    }
+
+    private void checkHeaders(
+            SchemaObject schema, MessageType type, int apiKey, Located<String> versions, Located<String> flexible) {
+        Located<Map<String, String>> headers = schema.entries(SchemaHeaders.ATTRIBUTE);
+        Optional<Versions> validRange = Ranges.read(versions);
+        Optional<Versions> flexibleRange = Ranges.read(flexible);
+        // A missing or malformed range gets its own error.
+        if (validRange.isEmpty() || flexibleRange.isEmpty() || !schema.has("flexibleVersions")) {
+            return;
+        }
+        try {
+            SchemaHeaders.check(headers.value(), type, apiKey, validRange.get(), flexibleRange.get());
+        } catch (IllegalArgumentException e) {
+            diagnostics.report(headers.anchor(), Problem.SCHEMA_HEADER, e.getMessage());
         }
     }
 

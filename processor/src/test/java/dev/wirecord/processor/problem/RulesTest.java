@@ -44,7 +44,7 @@ class RulesTest {
                     numbered("K", 2),
                     numbered("Z", 1),
                     numbered("E", 1),
-                    numbered("M", 4),
+                    numbered("M", 5),
                     numbered("J", 1))
             .flatMap(rules -> rules)
             .sorted()

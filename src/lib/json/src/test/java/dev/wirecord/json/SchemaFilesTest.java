@@ -176,6 +176,44 @@ class SchemaFilesTest {
         assertRejected(text, 1, reason);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            request  | 900 | {'0': '1', '1+': '2'}
+            request  | 900 | {'2+': 3, ' 0 ': ' 1 ', '1': 2}
+            request  | 900 | {'0': '1', '1-2': '2', '3+': '4'}
+            request  | 7   | {'0': '0', '1+': '2'}
+            response | 900 | {'0': '0', '1+': '1'}
+            response | 18  | {'0+': '0'}
+            """)
+    void supportedHeaderVersionsDoNotChangeTheSchema(String type, int apiKey, String headers) throws IOException {
+        assertEquals(
+                SchemaFiles.read(write("Without.json", withHeaders(type, apiKey, "null"))),
+                SchemaFiles.read(write("With.json", withHeaders(type, apiKey, headers))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            request  | 900 | {'0': '1', '1+': '4'} | gives version 1 request header 4, but Wirecord writes header 2
+            request  | 900 | {'0+': '3'}           | gives version 0 request header 3, but Wirecord writes header 1
+            request  | 900 | {'0+': '1'}           | gives version 1 request header 1, but Wirecord writes header 2
+            response | 900 | {'0': '0', '1+': '3'} | gives version 1 response header 3, but Wirecord writes header 1
+            response | 18  | {'0': '0', '1+': '1'} | gives version 1 response header 1, but Wirecord writes header 0
+            metadata | 900 | {'0+': '0'}           | applies only to a request or response, but the type is metadata
+            request  | 900 | {'0..': '1'}          | must have version ranges such as "0-1" or "2+" as keys, but has "0.."
+            request  | 900 | {'0+': 'v1'}          | must have header versions such as "1" as values, but has "v1"
+            request  | 900 | '2'                   | must be an object, but was "2"
+            """)
+    void rejectsOtherHeaderVersions(String type, int apiKey, String headers, String reason) throws IOException {
+        assertRejected(withHeaders(type, apiKey, headers), 2, "\"headerVersions\" " + reason);
+    }
+
+    private static String withHeaders(String type, int apiKey, String headers) {
+        return """
+                {'name': 'M', 'type': '%s', 'apiKey': %s, 'validVersions': '0-2', 'flexibleVersions': '1+',
+                 'headerVersions': %s}
+                """.formatted(type, apiKey, headers);
+    }
+
     @Test
     void rejectsRecursiveAndDuplicateCommonStructs() throws IOException {
         assertRejected(common(struct("S0", "S1") + ",\n" + struct("S1", "S0")), 4, "struct S0 contains itself");

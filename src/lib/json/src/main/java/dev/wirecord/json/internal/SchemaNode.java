@@ -160,6 +160,18 @@ final class SchemaNode {
                 .toList();
     }
 
+    /** Returns the entries of an object with scalar values, in the order of the file. */
+    Map<String, String> entries(String attribute) {
+        Map<String, String> entries = new LinkedHashMap<>();
+        get(attribute).ifPresent(object -> {
+            if (object.token != JsonToken.START_OBJECT) {
+                throw object.mismatch(attribute, "an object");
+            }
+            object.attributes.forEach((key, value) -> entries.put(key, value.scalar(key)));
+        });
+        return entries;
+    }
+
     private List<SchemaNode> elements(String attribute) {
         return switch (token) {
             case START_ARRAY -> elements;

@@ -7,10 +7,12 @@ import dev.wirecord.schema.Versions;
 import dev.wirecord.schemafile.MessageComments;
 import dev.wirecord.schemafile.SchemaAttributes;
 import dev.wirecord.schemafile.SchemaEncoding;
+import dev.wirecord.schemafile.SchemaHeaders;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,6 +74,7 @@ public final class SchemaText {
         MessageType type = declared.hasApiKey() && apiKey == MessageSchema.NO_API_KEY ? MessageType.DATA : declared;
         Versions versions = validVersions(json);
         Versions flexible = flexibleVersions(json, versions);
+        checkHeaders(json, declared, apiKey, versions, flexible);
         return new MessageSchema(
                 name,
                 type,
@@ -82,6 +85,15 @@ public final class SchemaText {
                 json.flag("latestVersionUnstable"),
                 new SchemaStructs(json, flexible, asCatalog, MessageAbout.isEvent(about)).body(name),
                 about);
+    }
+
+    private static void checkHeaders(SchemaNode json, MessageType type, int apiKey, Versions valid, Versions flexible) {
+        Map<String, String> entries = json.entries(SchemaHeaders.ATTRIBUTE);
+        try {
+            SchemaHeaders.check(entries, type, apiKey, valid, flexible);
+        } catch (IllegalArgumentException e) {
+            throw json.error(SchemaHeaders.ATTRIBUTE, String.valueOf(e.getMessage()));
+        }
     }
 
     private static Versions validVersions(SchemaNode json) {
