@@ -139,7 +139,7 @@ public final class CodecProcessor extends AbstractProcessor {
         }
         awaitingLombok = null;
         // A message that is still waiting may share these records, and then decides their builders.
-        if (waiting.isEmpty() || round.processingOver()) {
+        if (waiting.isEmpty() || round.processingOver() || Reporter.hasEndedRounds(processingEnv.getMessager())) {
             provisional.forEach(companions::add);
             provisional.clear();
         }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.testing.compile.Compilation;
 import com.google.testing.compile.Compiler;
+import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.File;
@@ -17,6 +18,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import javax.annotation.processing.Processor;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Tag;
@@ -29,9 +31,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ExistingBuildersTest {
 
+    private static final File CORE_JAR = new File("target/record-builder/record-builder-core.jar");
+
     private static final JavaFileObject BILL = message("shop.Bill", "List<Item> items");
     private static final JavaFileObject ITEM =
             source("shop.Item", "public record Item(@KafkaField(mapKey = true) int id) {}");
+    private static final JavaFileObject INVALID = message("shop.Invalid", "java.util.Locale locale");
+    private static final JavaFileObject IMPORTS =
+            source("other.Use", "import shop.BillBuilder; import shop.ItemIndex; class Use {}");
 
     @ParameterizedTest
     @ValueSource(strings = {"BillBuilder", "ItemBuilder", "ItemIndex"})
@@ -143,6 +150,74 @@ class ExistingBuildersTest {
                 source("other.Use", "import shop.ItemBuilder; class Use { ItemBuilder builder; }"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"json.Include", "lombok.Builder"})
+    void anErrorIsTheOnlyDiagnosticDespiteAnUnrelatedAnnotation(String annotation) {
+        Compilation compilation = Compilations.compiler(List.of())
+                .compile(
+                        source(annotation, "public @interface " + annotation.replaceFirst(".*\\.", "") + " {}"),
+                        source("shop.Dto", "@" + annotation + " record Dto(int id) {}"),
+                        INVALID,
+                        BILL,
+                        ITEM,
+                        IMPORTS);
+
+        assertEquals(List.of("[UnsupportedType]"), problems(compilation));
+    }
+
+    @Test
+    void anErrorOfTheImporterIsTheOnlyDiagnosticToo() {
+        Compilation compilation = Compilations.compiler(List.of())
+                .compile(
+                        source("shop.Dto", "@interface Audited {} @Audited record Dto(int id) {}"),
+                        JavaFileObjects.forSourceString(
+                                "fork.package-info", "@dev.wirecord.annotation.KafkaSchemas package fork;"),
+                        BILL,
+                        ITEM,
+                        IMPORTS);
+
+        assertEquals(List.of("[SchemaFolderUnnamed]"), problems(compilation));
+    }
+
+    @Test
+    void afterAnErrorAnEventGetsItsBuilderWhileAnotherMessageWaits() {
+        Compilation compilation = Compilations.compiler(List.of())
+                .compile(
+                        source("shop.Bill", "@KafkaEvent public record Bill(List<Item> items) {}"),
+                        message("shop.Waiting", "Missing missing"),
+                        INVALID,
+                        ITEM,
+                        IMPORTS);
+
+        assertEquals(List.of("[UnsupportedType]", "cannot find symbol"), problems(compilation));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@RecordBuilder", "@Template"})
+    void afterAnErrorRecordBuilderStillGetsItsClassName(String annotation, @TempDir Path library) {
+        // In a library, so that only the meta-annotation reveals the template.
+        Workspace templates = new Workspace(library).with(new Workspace(CORE_JAR.toPath()));
+        assertEquals(
+                "",
+                templates.compile(annotated(
+                        "Template",
+                        "@RecordBuilder.Template(options = @RecordBuilder.Options) @interface Template {}")));
+
+        compileInBothOrders(
+                List.of("[UnsupportedType]"),
+                List.of(library.toFile()),
+                annotated("Item", annotation + " @KafkaStruct public record Item(int id) {}"),
+                INVALID);
+    }
+
+    /** Returns the id of each diagnostic, or the first line of one without an id, in alphabetical order. */
+    private static List<String> problems(Compilation compilation) {
+        return compilation.diagnostics().stream()
+                .map(each -> each.getMessage(Locale.ROOT).replaceFirst("(?s)((?<=]) |\\R).*", ""))
+                .sorted()
+                .toList();
+    }
+
     private static JavaFileObject annotated(String name, String text) {
         return source("shop." + name, "import io.soabase.recordbuilder.core.*;\n" + text);
     }
@@ -152,12 +227,16 @@ class ExistingBuildersTest {
     }
 
     private static void compileInBothOrders(JavaFileObject... sources) {
-        File core = new File("target/record-builder/record-builder-core.jar");
+        compileInBothOrders(List.of(), List.of(), sources);
+    }
+
+    private static void compileInBothOrders(List<String> expected, List<File> libraries, JavaFileObject... sources) {
         File processor = new File("target/record-builder/record-builder-processor.jar");
         List<File> classPath = new ArrayList<>(Compilations.classPath());
-        classPath.add(core);
+        classPath.add(CORE_JAR);
+        classPath.addAll(libraries);
         try (URLClassLoader loader = new URLClassLoader(
-                new URL[] {core.toURI().toURL(), processor.toURI().toURL()})) {
+                new URL[] {CORE_JAR.toURI().toURL(), processor.toURI().toURL()})) {
             Class<? extends Processor> recordBuilder = loader.loadClass(
                             "io.soabase.recordbuilder.processor.RecordBuilderProcessor")
                     .asSubclass(Processor.class);
@@ -169,7 +248,7 @@ class ExistingBuildersTest {
                         .withClasspath(classPath)
                         .withOptions("-Xlint:all,-processing", "-Werror")
                         .compile(sources);
-                assertEquals(List.of(), compilation.diagnostics());
+                assertEquals(expected, problems(compilation), compilation.diagnostics()::toString);
             }
         } catch (IOException | ReflectiveOperationException e) {
             throw new IllegalStateException("cannot load RecordBuilder; run mvn generate-test-resources", e);

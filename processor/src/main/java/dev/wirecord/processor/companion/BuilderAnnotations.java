@@ -1,10 +1,13 @@
 package dev.wirecord.processor.companion;
 
 import java.util.List;
+import java.util.stream.Stream;
 import javax.annotation.processing.RoundEnvironment;
+import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
 
 /**
  * Finds annotations for which another processor may generate a builder. A false positive only delays our builders by one
@@ -17,19 +20,39 @@ final class BuilderAnnotations {
 
     private BuilderAnnotations() {}
 
-    /** Returns whether the sources of the round have such an annotation. */
-    static boolean occurIn(RoundEnvironment round) {
-        return round.getRootElements().stream().anyMatch(BuilderAnnotations::occurIn);
+    /** Returns whether the sources of the round have any annotation that may request a builder. */
+    static boolean arePossibleIn(RoundEnvironment round) {
+        return candidates(round).findAny().isPresent();
     }
 
-    private static boolean occurIn(Element element) {
+    /** Returns whether one of those annotations, or one of its meta-annotations, is named after builders. */
+    static boolean areLikelyIn(RoundEnvironment round) {
+        return candidates(round)
+                .flatMap(type -> Stream.concat(Stream.of(type), annotations(type.asElement())))
+                // Lombok's builders are nested classes, so they never have the name of one of ours.
+                .anyMatch(type -> hasBuilderName(type) && !type.toString().startsWith("lombok."));
+    }
+
+    private static Stream<DeclaredType> candidates(RoundEnvironment round) {
+        return round.getRootElements().stream().flatMap(BuilderAnnotations::candidates);
+    }
+
+    private static Stream<DeclaredType> candidates(Element element) {
         // On a record, any annotation can be a builder template. Elsewhere its name decides: @RecordBuilder.Include.
-        boolean isAnnotated = element.getAnnotationMirrors().stream()
-                .map(mirror -> mirror.getAnnotationType().toString())
-                .filter(name -> UNRELATED.stream().noneMatch(name::startsWith))
-                .anyMatch(name -> element.getKind() == ElementKind.RECORD || name.contains("Build"));
-        return isAnnotated
-                || (element instanceof TypeElement
-                        && element.getEnclosedElements().stream().anyMatch(BuilderAnnotations::occurIn));
+        Stream<DeclaredType> own =
+                annotations(element).filter(type -> element.getKind() == ElementKind.RECORD || hasBuilderName(type));
+        return element instanceof TypeElement
+                ? Stream.concat(own, element.getEnclosedElements().stream().flatMap(BuilderAnnotations::candidates))
+                : own;
+    }
+
+    private static Stream<DeclaredType> annotations(Element element) {
+        return element.getAnnotationMirrors().stream()
+                .map(AnnotationMirror::getAnnotationType)
+                .filter(type -> UNRELATED.stream().noneMatch(type.toString()::startsWith));
+    }
+
+    private static boolean hasBuilderName(DeclaredType annotation) {
+        return annotation.toString().contains("Build");
     }
 }

@@ -77,7 +77,7 @@ public final class CompanionWriter {
     public void finishRound(RoundEnvironment round, boolean wroteCodec) {
         deferred.forEach(this::writeCompanions);
         deferred.clear();
-        if (added.isEmpty() || round.processingOver() || !BuilderAnnotations.occurIn(round)) {
+        if (added.isEmpty() || round.processingOver() || !shouldDefer(round)) {
             added.forEach(this::writeCompanions);
         } else {
             deferred.addAll(added);
@@ -86,6 +86,13 @@ public final class CompanionWriter {
             }
         }
         added.clear();
+    }
+
+    private boolean shouldDefer(RoundEnvironment round) {
+        // javac reports every import of a class that is written in the last round, which buries the real error.
+        return Reporter.hasEndedRounds(environment.getMessager())
+                ? BuilderAnnotations.areLikelyIn(round)
+                : BuilderAnnotations.arePossibleIn(round);
     }
 
     /** Writes an empty class. Without a new file the next round is the last, in which javac warns about new sources. */

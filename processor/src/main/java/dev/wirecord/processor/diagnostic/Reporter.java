@@ -20,6 +20,9 @@ public final class Reporter {
 
     private static final Map<Messager, EclipseErrors> ECLIPSE_ERRORS = Collections.synchronizedMap(new WeakHashMap<>());
 
+    private static final Set<Messager> FAILED_IN_JAVAC =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
     private final Set<Diagnostics.Found> printed = new HashSet<>();
 
     private final Predicate<Element> isOurs;
@@ -49,6 +52,9 @@ public final class Reporter {
                     printInEclipse(one, text, messager);
                 } else {
                     messager.printMessage(one.kind(), text, anchor.element(), anchor.annotation(), anchor.value());
+                    if (one.kind() == Kind.ERROR) {
+                        FAILED_IN_JAVAC.add(messager);
+                    }
                 }
             }
         }
@@ -73,6 +79,14 @@ public final class Reporter {
     /** Returns the errors that all reporters have printed through a messager; none unless it is Eclipse's. */
     public static EclipseErrors eclipseErrors(Messager messager) {
         return ECLIPSE_ERRORS.computeIfAbsent(messager, key -> new EclipseErrors());
+    }
+
+    /**
+     * Returns whether any reporter has printed an error that makes the next round the last. Eclipse's compiler continues
+     * after errors.
+     */
+    public static boolean hasEndedRounds(Messager messager) {
+        return FAILED_IN_JAVAC.contains(messager);
     }
 
     /** Returns whether no error has been printed. */
