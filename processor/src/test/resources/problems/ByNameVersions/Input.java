@@ -6,5 +6,5 @@ class Input {
 
     @KafkaEvent(byName = true, versions = "1-2")
     record Order(@KafkaField(versions = "2+") int count) {}
-    //                                  ^ [ByNameVersions] count exists only in versions 2+, but is never null, so every value would need those versions. Declare it as Integer, or remove `versions`.
+    //                                  ^ [ByNameVersions] count exists only in versions 2+, but is never null, so every value of Input.Order would need those versions. Declare it as Integer, or remove `versions`.
 }

@@ -11,7 +11,7 @@ class Input {
                 int discount,
                 //  ^ [RetiredUntagged] Retired.discount has no tag, so it must keep its position. Add `after` with the name of the untagged component before it, or `after = ""` if it was the first.
                 @KafkaField(versions = "0+", tagged = "1+", tag = 0) int tip) {}
-                //                                    ^ [RetiredUntagged] Retired.tip is not tagged in version 0, so it must keep its position. Add `after` with the name of the untagged component before it, or `after = ""` if it was the first.
+                //                                    ^ [RetiredUntagged] Retired.tip is not tagged in version 0 of Input.Order, so it must keep its position. Add `after` with the name of the untagged component before it, or `after = ""` if it was the first.
     }
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")

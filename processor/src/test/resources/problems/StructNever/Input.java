@@ -11,7 +11,7 @@ class Input {
 
     record Outer(
             @KafkaField(versions = "0-2") Inner inner,
-            //                     ^ [StructNever] inner is never encoded, because it has versions 0-2, but the enclosing record has only 3-4. Remove the component if no other message uses it. Write "3+" only if those versions are unreleased.
+            //                     ^ [StructNever] inner is never encoded, because it has versions 0-2, but the enclosing record has only versions 3-4 of Input.QuotaRequest. Remove the component if no other message uses it. Write "3+" only if those versions are unreleased.
             @KafkaField(versions = "0-3") Inner other) {}
 
     record Inner(int id) {}

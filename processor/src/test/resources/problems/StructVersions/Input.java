@@ -10,10 +10,10 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "1-4")
     record QuotaRequest(
             Entry first,
-            //    ^ [StructVersions] Entry exists only in versions 2+, but this field needs it in 1-4. Write `versions = "1+"` on the struct. If the field is new, start it in an unreleased version.
+            //    ^ [StructVersions] Entry exists only in versions 2+, but this field needs it in versions 1-4 of Input.QuotaRequest. Write `versions = "1+"` on the struct. If the field is new, start it in an unreleased version.
             @KafkaField(versions = "2+") Entry second,
             @KafkaField(versions = "1-2") Entry third) {}
-            //                     ^ [StructVersions] Entry exists only in versions 2+, but this field needs it in 1-2. Write `versions = "1+"` on the struct. If the field is new, start it in an unreleased version.
+            //                     ^ [StructVersions] Entry exists only in versions 2+, but this field needs it in versions 1-2 of Input.QuotaRequest. Write `versions = "1+"` on the struct. If the field is new, start it in an unreleased version.
 
     @KafkaStruct(versions = "2+")
     record Entry(int id) {}

@@ -9,9 +9,9 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "2-4")
     record QuotaRequest(
             @KafkaField(versions = "0-1") int retired,
-            //                     ^ warning [VersionsNever] This field is never encoded, because it has versions 0-1, but the message has only 2-4. Remove the component if no other message uses it. Write "2+" only if those versions are unreleased.
+            //                     ^ warning [VersionsNever] This field is never encoded, because it has versions 0-1, but Input.QuotaRequest has only 2-4. Remove the component if no other message uses it. Write "2+" only if those versions are unreleased.
             @KafkaField(versions = "none") int nowhere,
-            //                     ^ warning [VersionsNever] This field is never encoded, because it has versions none, but the message has only 2-4. Remove the component if no other message uses it. Write "2+" only if those versions are unreleased.
+            //                     ^ warning [VersionsNever] This field is never encoded, because it has versions none, but Input.QuotaRequest has only 2-4. Remove the component if no other message uses it. Write "2+" only if those versions are unreleased.
             @SuppressWarnings("wirecord") @KafkaField(versions = "0-1") int meant,
             @KafkaField(versions = "0-2") int retiring) {}
 }

@@ -23,8 +23,14 @@ final class ConversionCheck implements MessageCheck {
             Versions around = Objects.requireNonNull(reached.of(struct));
             for (FieldDeclaration field : struct.fields()) {
                 Versions versions = reached.range(struct, field.versions());
-                if (field.tag().value() >= 0 || field.after().written() || !versions.contains(around)) {
-                    checkDefault(field.declared(), message.isByName(), diagnostics);
+                if (field.tag().value() >= 0 || field.after().written()) {
+                    checkDefault(field.declared(), "on the wire", message.isByName(), diagnostics);
+                } else if (!versions.contains(around)) {
+                    checkDefault(
+                            field.declared(),
+                            "in some versions of " + message.label(),
+                            message.isByName(),
+                            diagnostics);
                 }
                 if (field.type().conversion().logicalType().kind() == Kind.UNION) {
                     checkFlexible(field, versions.intersect(around), message, diagnostics);
@@ -33,12 +39,13 @@ final class ConversionCheck implements MessageCheck {
         }
     }
 
-    private static void checkDefault(FieldDeclaration field, boolean isByName, Diagnostics diagnostics) {
+    private static void checkDefault(FieldDeclaration field, String where, boolean isByName, Diagnostics diagnostics) {
         whyNoDefault(field)
                 .ifPresent(reason -> diagnostics.report(
                         (field.tag().written() ? field.tag() : field.versions()).anchor(),
                         TypeProblem.DEFAULT_MISSING,
                         field.component(),
+                        where,
                         reason,
                         isByName
                                 ? "Remove `nullable = \"none\"`, so that a missing value reads as null"
@@ -98,7 +105,8 @@ final class ConversionCheck implements MessageCheck {
         int next = all.highest() + 1;
         String advice = "Add the field " + (whyNoDefault(field).isPresent() ? "as an Optional " : "")
                 + "with `versions = \"" + next + "+\"`, and write `versions = \"" + all.lowest() + "-" + next + "\""
-                + (flexible.isNone() ? ", flexible = \"" + next + "+\"" : "") + "` on the message; or, if version "
+                + (flexible.isNone() ? ", flexible = \"" + next + "+\"" : "") + "` on " + message.label()
+                + "; or, if version "
                 + versions.lowest() + " is not released yet, write `flexible = \"" + versions.lowest() + "+\"` there";
         diagnostics.report(
                 field.versions().anchor(),
@@ -106,6 +114,7 @@ final class ConversionCheck implements MessageCheck {
                 field.struct().name().value(),
                 field.anchor().element().getSimpleName(),
                 versions.lowest(),
+                message.label(),
                 advice);
     }
 }

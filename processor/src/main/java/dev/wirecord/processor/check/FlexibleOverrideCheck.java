@@ -42,6 +42,7 @@ final class FlexibleOverrideCheck implements MessageCheck {
                         field.flexible().anchor(),
                         Problem.FLEXIBLE_OVERRIDE_VERSIONS,
                         own,
+                        declaration.label(),
                         message,
                         isMisplaced
                                 ? "Remove `flexible` here. " + TagAdvice.becomeFlexible(declaration, written)

@@ -20,7 +20,6 @@ final class RetiredCheck implements MessageCheck {
 
     @Override
     public void check(MessageDeclaration message, Diagnostics diagnostics) {
-        Versions all = Ranges.read(message.versions()).orElse(Versions.NONE);
         for (StructDeclaration struct : Structs.of(message)) {
             for (FieldDeclaration field : struct.components()) {
                 if (field.after().written()) {
@@ -36,13 +35,14 @@ final class RetiredCheck implements MessageCheck {
                 if (field.after().written()) {
                     checkPosition(field, struct, followers, diagnostics);
                 } else {
-                    checkTagged(field, all, diagnostics);
+                    checkTagged(field, message, diagnostics);
                 }
             }
         }
     }
 
-    private static void checkTagged(FieldDeclaration field, Versions all, Diagnostics diagnostics) {
+    private static void checkTagged(FieldDeclaration field, MessageDeclaration message, Diagnostics diagnostics) {
+        Versions all = Ranges.read(message.versions()).orElse(Versions.NONE);
         Versions versions = Ranges.read(field.versions()).orElse(Versions.NONE).intersect(all);
         if (!field.tag().written()) {
             diagnostics.report(field.anchor(), TypeProblem.RETIRED_UNTAGGED, field.component(), "has no tag");
@@ -51,7 +51,7 @@ final class RetiredCheck implements MessageCheck {
                     field.tagged().anchor(),
                     TypeProblem.RETIRED_UNTAGGED,
                     field.component(),
-                    "is not tagged in version " + versions.lowest());
+                    "is not tagged in version " + versions.lowest() + " of " + message.label());
         }
     }
 

@@ -25,7 +25,7 @@ final class TagAdvice {
     static String addFlexibleVersion(FieldDeclaration field, MessageDeclaration message) {
         Versions raised = withNewVersion(message, versions(field).lowest());
         int next = raised.highest();
-        return "Raise the message to \"" + raised + "\" with " + from("flexible", next) + ". Then write "
+        return "Raise " + message.label() + " to \"" + raised + "\" with " + from("flexible", next) + ". Then write "
                 + newField(field, next) + " on a new field, or " + releasedField(field, next)
                 + " on a released untagged field. Make an existing version flexible only if it is unreleased,"
                 + " or to match an existing protocol";
@@ -34,12 +34,12 @@ final class TagAdvice {
     /** Explains how to make a message flexible, for a user who wrote the attribute on a field instead. */
     static String becomeFlexible(MessageDeclaration message, Versions written) {
         Versions raised = withNewVersion(message, written.lowest());
-        String raise =
-                "raise the message to \"" + raised + "\" and write " + from("flexible", raised.highest()) + " on it";
+        String raise = "raise " + message.label() + " to \"" + raised + "\" and write "
+                + from("flexible", raised.highest()) + " on it";
         return written.lowest() == raised.highest()
                 ? "Then " + raise
                 : "For a new record or to match an existing protocol, write " + from("flexible", written.lowest())
-                        + " on the message. If you have released these versions without it, " + raise;
+                        + " on " + message.label() + ". If you have released these versions without it, " + raise;
     }
 
     /** Explains what to write instead of {@code flexible = "true"} on a field. The message is null if it is unknown. */
@@ -62,13 +62,18 @@ final class TagAdvice {
         Versions flexible = flexible(message);
         if (flexible.isNone()) {
             Versions raised = withNewVersion(message, versions(field).lowest());
-            return advice + ", and " + from("flexible", 0) + " on the message. If you have released these versions"
-                    + " without it, raise the message to \"" + raised + "\" with " + from("flexible", raised.highest())
+            return advice + ", and " + from("flexible", 0) + " on " + message.label()
+                    + ". If you have released these versions"
+                    + " without it, raise " + message.label() + " to \"" + raised + "\" with "
+                    + from("flexible", raised.highest())
                     + ", and also write " + from("versions", raised.highest()) + " on the field";
         }
         Versions present =
                 versions(field).intersect(Ranges.read(message.versions()).orElse(Versions.ALL));
-        return flexible.contains(present) ? advice : advice + " and " + from("versions", flexible.lowest());
+        return flexible.contains(present)
+                ? advice
+                : advice + " and " + from("versions", flexible.lowest()) + ", the flexible versions of "
+                        + message.label();
     }
 
     private static Versions flexible(MessageDeclaration message) {
@@ -80,7 +85,7 @@ final class TagAdvice {
     static String startLater(FieldDeclaration field, MessageDeclaration message, Versions flexible) {
         Versions raised = withNewVersion(message, flexible.lowest());
         return "For a new field, write " + newField(field, flexible.lowest())
-                + ". For a released untagged field, raise the message to \"" + raised + "\" and write "
+                + ". For a released untagged field, raise " + message.label() + " to \"" + raised + "\" and write "
                 + releasedField(field, raised.highest());
     }
 

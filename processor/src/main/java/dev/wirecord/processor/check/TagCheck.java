@@ -158,11 +158,12 @@ final class TagCheck implements MessageCheck {
             diagnostics.report(
                     anchor,
                     Problem.TAG_BEFORE_FLEXIBLE,
-                    "but this message has none",
+                    "but " + message.label() + " has none",
                     TagAdvice.addFlexibleVersion(field, message));
         } else if (!tagged.isNone() && tagged.lowest() < flexible.lowest()) {
             String start = field.tagged().value() == null ? "versions start" : "`tagged` starts";
-            String fact = "which start at " + flexible.lowest() + ", but " + start + " at " + tagged.lowest();
+            String fact = "which start at " + flexible.lowest() + " in " + message.label() + ", but " + start + " at "
+                    + tagged.lowest();
             diagnostics.report(
                     anchor, Problem.TAG_BEFORE_FLEXIBLE, fact, TagAdvice.startLater(field, message, flexible));
         } else if (tagged.isNone() || versions.isNone() || tagged.lowest() < versions.lowest()) {

@@ -27,6 +27,7 @@ final class VersionCoverageCheck implements MessageCheck {
                     message.flexible().anchor(),
                     Problem.FLEXIBLE_OUTSIDE_MESSAGE,
                     flexible,
+                    message.label(),
                     versions.highest(),
                     Versions.range(versions.lowest(), flexible.lowest()));
         }
@@ -39,18 +40,24 @@ final class VersionCoverageCheck implements MessageCheck {
             for (FieldDeclaration field : struct.fields()) {
                 Ranges.read(field.versions())
                         .map(written -> reached.range(struct, written))
-                        .ifPresent(range -> checkField(field, range, versions, reached.of(struct), diagnostics));
+                        .ifPresent(range ->
+                                checkField(field, range, message.label(), versions, reached.of(struct), diagnostics));
             }
         }
     }
 
     private static void checkField(
-            FieldDeclaration field, Versions versions, Versions message, Versions around, Diagnostics diagnostics) {
+            FieldDeclaration field,
+            Versions versions,
+            String label,
+            Versions message,
+            Versions around,
+            Diagnostics diagnostics) {
         boolean isInline = field.struct() != null && !field.struct().common();
         if (isInline && !around.isNone() && !versions.intersects(around)) {
             boolean isAhead = versions.lowest() > message.highest() && around.highest() == message.highest();
             String advice = isAhead
-                    ? "Raise the message to \"" + Versions.range(message.lowest(), versions.lowest()) + "\""
+                    ? "Raise " + label + " to \"" + Versions.range(message.lowest(), versions.lowest()) + "\""
                     : "Remove the component if no other message uses it";
             diagnostics.report(
                     field.versions().anchor(),
@@ -58,6 +65,7 @@ final class VersionCoverageCheck implements MessageCheck {
                     field.component(),
                     versions,
                     around,
+                    label,
                     advice,
                     Versions.from(isAhead ? around.highest() : around.lowest()));
         } else if (versions.lowest() > message.highest()) {
@@ -65,24 +73,30 @@ final class VersionCoverageCheck implements MessageCheck {
                     field.versions().anchor(),
                     Problem.VERSIONS_OUTSIDE_MESSAGE,
                     versions,
+                    label,
                     message,
                     Versions.range(message.lowest(), versions.lowest()));
         } else if (!versions.intersects(message)) {
-            warnOfRetired(field, versions, message, diagnostics);
+            warnOfRetired(field, versions, label, message, diagnostics);
         } else if (field.struct() != null) {
-            checkStruct(field, versions.intersect(around), message, diagnostics);
+            checkStruct(field, versions.intersect(around), label, message, diagnostics);
         }
     }
 
     /** Kafka has such a field, and whoever imports its schema cannot change it. */
     private static void warnOfRetired(
-            FieldDeclaration field, Versions versions, Versions message, Diagnostics diagnostics) {
+            FieldDeclaration field, Versions versions, String label, Versions message, Diagnostics diagnostics) {
         diagnostics.report(
-                field.versions().anchor(), Problem.VERSIONS_NEVER, versions, message, Versions.from(message.lowest()));
+                field.versions().anchor(),
+                Problem.VERSIONS_NEVER,
+                versions,
+                label,
+                message,
+                Versions.from(message.lowest()));
     }
 
     private static void checkStruct(
-            FieldDeclaration field, Versions needed, Versions message, Diagnostics diagnostics) {
+            FieldDeclaration field, Versions needed, String label, Versions message, Diagnostics diagnostics) {
         Versions offered = Ranges.read(field.struct().versions()).orElse(Versions.ALL);
         boolean goesOn = field.struct().common() && offered.intersects(message);
         if (!(goesOn ? Versions.from(offered.lowest()) : offered).contains(needed)) {
@@ -94,6 +108,7 @@ final class VersionCoverageCheck implements MessageCheck {
                     field.struct().className().simpleName(),
                     offered,
                     needed,
+                    label,
                     goesOn ? Versions.range(first, offered.highest()) : Versions.from(first));
         }
     }

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.declaration;
 
+import com.palantir.javapoet.ClassName;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.WireType;
 import dev.wirecord.processor.diagnostic.Located;
@@ -133,6 +134,7 @@ final class ComponentReader {
                     TypeProblem.BY_NAME_VERSIONS,
                     source.label(),
                     required.versions().value(),
+                    MessageDeclaration.label(ClassName.get(context.root())),
                     type.isPrimitive()
                             ? "Declare it as " + TypeNames.simple(type.name().box())
                             : "Remove `nullable` and `defaultValue`");

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.declaration;
 
+import com.palantir.javapoet.ClassName;
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.schema.MessageType;
@@ -29,6 +30,15 @@ public record MessageDeclaration(
         Located<Boolean> latestVersionUnstable,
         boolean isImported,
         ResponseDeclaration response) {
+
+    /** Returns the message's name in diagnostics, which may be reported in a record that several messages share. */
+    public String label() {
+        return label(body.className());
+    }
+
+    static String label(ClassName message) {
+        return String.join(".", message.simpleNames());
+    }
 
     /** Returns whether the record has {@code @KafkaEvent}. Its defaults have been applied to the fields. */
     public boolean isEvent() {

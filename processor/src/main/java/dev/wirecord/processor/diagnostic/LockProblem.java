@@ -103,7 +103,7 @@ public enum LockProblem implements ProblemType {
             "%s is retired, so released programs read it as null, and %s. If they reject null, they stop at every new value: move it back until all of them accept null."),
     LOCK_OLD_CLIENTS(
             Kind.NOTE,
-            "%s %s, so when a handler %s, clients of earlier versions get an error although their request was processed. %s."),
+            "%s %s, so when a handler %s, clients of earlier versions of %s get an error although their request was processed. %s."),
     LOCK_BYTES_CHANGE(
             Kind.NOTE,
             "%s %s. A stored value may fail to decode or change its bytes when it is rewritten, which breaks keys and foreign-key joins."),

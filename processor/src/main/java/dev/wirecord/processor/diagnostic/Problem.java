@@ -35,7 +35,7 @@ public enum Problem implements ProblemType {
     STRUCT_NAME("The name of a struct must be a Java identifier, but was \"%s\". Write `%s`."),
     STRUCT_NAME_TAKEN("%s and %s are both named %s in this message, ignoring case. %s."),
     STRUCT_VERSIONS(
-            "%s exists only in versions %s, but this field needs it in %s. Write `versions = \"%s\"` on the struct. If the field is new, start it in an unreleased version."),
+            "%s exists only in versions %s, but this field needs it in versions %s of %s. Write `versions = \"%s\"` on the struct. If the field is new, start it in an unreleased version."),
 
     API_KEY_MISSING("A %s requires `apiKey`. Add it with the number of the API."),
     API_KEY_UNUSED("A %s message must not have `apiKey`, but has %s. Remove `apiKey`."),
@@ -60,19 +60,19 @@ public enum Problem implements ProblemType {
             "The versions of a message must have an upper bound, but were \"%s\". End them at the highest version that you implement, as in \"%s\"."),
     FLEXIBLE_BOUNDED("`flexible` must be open-ended, but was \"%s\". Write \"%s\"."),
     FLEXIBLE_OUTSIDE_MESSAGE(
-            "`flexible` is \"%s\", but the highest version of the message is %s. Raise the message to \"%s\". Start earlier only in an unreleased version."),
+            "`flexible` is \"%s\", but the highest version of %s is %s. Raise %2$s to \"%4$s\". Start earlier only in an unreleased version."),
     VERSIONS_OUTSIDE_MESSAGE(
             Kind.WARNING,
-            "This field is never encoded, because it has versions %s, but the message has only %s. Raise the message to \"%s\". Start earlier only in an unreleased version."),
+            "This field is never encoded, because it has versions %s, but %s has only %s. Raise %2$s to \"%4$s\". Start earlier only in an unreleased version."),
     VERSIONS_NEVER(
             Kind.WARNING,
-            "This field is never encoded, because it has versions %s, but the message has only %s. Remove the component if no other message uses it. Write \"%s\" only if those versions are unreleased."),
+            "This field is never encoded, because it has versions %s, but %s has only %s. Remove the component if no other message uses it. Write \"%s\" only if those versions are unreleased."),
     STRUCT_NEVER(
-            "%s is never encoded, because it has versions %s, but the enclosing record has only %s. %s. Write \"%s\" only if those versions are unreleased."),
+            "%s is never encoded, because it has versions %s, but the enclosing record has only versions %s of %s. %s. Write \"%s\" only if those versions are unreleased."),
     FLEXIBLE_OVERRIDE_TYPE(
             "`flexible` applies only to a field of strings or bytes, but %s is %s. Remove `flexible`%s."),
     FLEXIBLE_OVERRIDE_VERSIONS(
-            "`flexible` of a field must be within the message's flexible versions, %2$s, but was \"%1$s\". %3$s."),
+            "`flexible` of a field must be within the flexible versions of %2$s, %3$s, but was \"%1$s\". %4$s."),
 
     FIELD_NAME(
             "The name of a field must be ASCII letters and digits, starting with a letter, but was \"%s\". Write `%s`."),

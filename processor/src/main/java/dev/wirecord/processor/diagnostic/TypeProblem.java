@@ -23,7 +23,8 @@ public enum TypeProblem implements ProblemType {
             "%s has a code, so an unknown value would be written back as that code. Move @KafkaUnknown to a new %s without @KafkaCode."),
     FALLBACK_SHAPE("The fallback %s must keep the unknown case. Declare it as `%s`."),
     SEALED_SHAPE("Sealed %s %s cannot be encoded: %s. %s."),
-    SEALED_NOT_FLEXIBLE("%s is encoded with tagged fields, but %s has it in version %s, which is not flexible. %s."),
+    SEALED_NOT_FLEXIBLE(
+            "%s is encoded with tagged fields, but %s has it in version %s of %s, which is not flexible. %s."),
     VALUE_SHAPE("@KafkaValue record %s %s. %s."),
     OPTIONAL_ATTRIBUTE(
             "%s is optional, so it can be empty in all of its versions and is empty by default. Remove `%s` or, if the field was released with it, keep the type that it had."),
@@ -47,7 +48,7 @@ public enum TypeProblem implements ProblemType {
             Kind.NOTE,
             "`%s` is ignored on %s, because every field of an event by name is tagged and nullable. Remove it, unless another message uses this type."),
     BY_NAME_VERSIONS(
-            "%s exists only in versions %s, but is never null, so every value would need those versions. %s, or remove `versions`."),
+            "%s exists only in versions %s, but is never null, so every value of %s would need those versions. %s, or remove `versions`."),
     EVENT_DEFAULT("%s is nullable in an event, so its default is null. Remove `defaultValue`%s."),
     EVENT_WITHOUT_FALLBACK(
             Kind.NOTE,
@@ -76,7 +77,7 @@ public enum TypeProblem implements ProblemType {
     ADAPTER_UNUSABLE(
             Kind.NOTE,
             "Adapter %s %s, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`."),
-    DEFAULT_MISSING("%s can be absent on the wire, but has no default: %s. %s."),
+    DEFAULT_MISSING("%s can be absent %s, but has no default: %s. %s."),
     RETIRED_UNTAGGED(
             "%s %s, so it must keep its position. Add `after` with the name of the untagged component before it, or `after = \"\"` if it was the first."),
     RETIRED_POSITION("`after` cannot place %s: %s. %s."),

@@ -34,7 +34,7 @@ final class LockAdvice {
         this.block = block;
         this.locked = block.versions();
         this.declared = declared;
-        this.next = new NextVersion(block, declared.versions());
+        this.next = new NextVersion(block, declared);
     }
 
     /** Advises on unlocking an edit of these versions. */

@@ -100,6 +100,7 @@ final class MeaningNotes {
                     site.label(),
                     "is no longer ignorable",
                     "sets it",
+                    comparison.locked().record(),
                     "Restore `ignorable = true`, unless those clients must get an error");
         }
         Versions added = comparison.added().intersect(whole.versions());
@@ -110,6 +111,7 @@ final class MeaningNotes {
                     site.label(),
                     "is nullable only from version " + whole.nullable().lowest(),
                     "returns null",
+                    comparison.locked().record(),
                     "Return null only for requests of that version or later");
         }
     }

@@ -102,6 +102,7 @@ final class NewFieldNotes {
                     field.component(),
                     "is new in version " + now.versions().lowest() + " and not ignorable",
                     "sets it",
+                    comparison.locked().record(),
                     scope.set() == null
                             ? "Add `ignorable = true`, unless those clients must get an error"
                             : "Set it only for requests of that version or later");

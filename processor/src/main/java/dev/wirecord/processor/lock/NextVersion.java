@@ -5,9 +5,9 @@ import dev.wirecord.schema.Versions;
 /**
  * The first version after the locked ones, in which advice puts what those cannot have.
  *
- * @param declared the versions of the record, which may already include it
+ * @param declared the message as it is declared now, which may already include it
  */
-record NextVersion(LockedMessage block, Versions declared) {
+record NextVersion(LockedMessage block, LockedMessage declared) {
 
     /** Returns the open range that starts at it. */
     Versions versions() {
@@ -16,10 +16,10 @@ record NextVersion(LockedMessage block, Versions declared) {
 
     /** Returns the clause that tells the user to declare it, unless the record does. */
     String raise() {
-        return declared.contains(number())
+        return declared.versions().contains(number())
                 ? ""
-                : ", and raise the " + (block.isStored() ? "message" : "API") + " to `versions = \""
-                        + Versions.range(declared.lowest(), number()) + "\"`";
+                : ", and raise " + (block.isStored() ? "" : "the API of ") + declared.record() + " to `versions = \""
+                        + Versions.range(declared.versions().lowest(), number()) + "\"`";
     }
 
     /** Returns whether a locked field has ended before the last locked version. */

@@ -25,7 +25,7 @@ final class RestoreAdvice {
         this.block = block;
         this.locked = block.versions();
         this.isEvent = declared.isEvent();
-        this.next = new NextVersion(block, declared.versions());
+        this.next = new NextVersion(block, declared);
     }
 
     /** Advises on a deleted field. Peers negotiate a version without it, but stored values need no new version. */

@@ -9,6 +9,7 @@ import com.google.testing.compile.Compilation;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.CompiledCode;
+import dev.wirecord.support.Page;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -65,18 +66,45 @@ class AdviceTest {
                 messages(compile("versions = \"0-4\"", "@KafkaField(flexible = \"" + range + "\") " + type + " a"));
         assertTrue(
                 advice.endsWith(
-                        ". For a new record or to match an existing protocol, write `flexible = \"3+\"` on the message."
+                        ". For a new record or to match an existing protocol, write `flexible = \"3+\"` on Bill."
                                 + " If you have released these versions without it,"
-                                + " raise the message to \"0-5\" and write `flexible = \"5+\"` on it."),
+                                + " raise Bill to \"0-5\" and write `flexible = \"5+\"` on it."),
                 advice);
     }
 
     @Test
     void raisesTheMessageToTheFlexibleRangeOfAField() {
         String advice = messages(compile("versions = \"0-1\"", "@KafkaField(flexible = \"3+\") String a"));
-        assertTrue(
-                advice.endsWith("here. Then raise the message to \"0-3\" and write `flexible = \"3+\"` on it."),
-                advice);
+        assertTrue(advice.endsWith("here. Then raise Bill to \"0-3\" and write `flexible = \"3+\"` on it."), advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            VersionsOutsideMessage   | none | @KafkaField(versions = "3+") int a
+            VersionsNever            | none | @KafkaField(versions = "0") int a
+            StructNever              | none | @KafkaField(versions = "3+") Late a
+            StructVersions           | none | Late a
+            TagBeforeFlexible        | none | @KafkaField(tag = 0) int a
+            TagBeforeFlexible        | 2+   | @KafkaField(tag = 0, versions = "1+") int a
+            FlexibleOverrideType     | none | @KafkaField(flexible = "1+") int a
+            FlexibleOverrideVersions | 2+   | @KafkaField(flexible = "1+") String a
+            VersionsUnreadable       | none | @KafkaField(flexible = "true") String a
+            VersionsUnreadable       | none | @KafkaField(tagged = "true") int a
+            VersionsUnreadable       | 2+   | @KafkaField(tagged = "true") int a
+            SealedNotFlexible        | 2+   | Choice a
+            DefaultMissing           | 0+   | @KafkaField(versions = "2+") Choice a
+            """)
+    void namesEachMessageThatSharesARecord(String id, String flexible, String component) {
+        String advice = messages(Compilations.compile(source("Shared", """
+                record Shared(%s) {
+                    @KafkaStruct(versions = "2+") record Late(int id) {}
+                    sealed interface Choice { @KafkaCode(0) record One() implements Choice {} }
+                }
+                @KafkaMessage(type = MessageType.DATA, versions = "1-2", flexible = "%s") record Bill(Shared s) {}
+                @KafkaMessage(type = MessageType.DATA, versions = "1-2", flexible = "%2$s") record Refund(Shared s) {}
+                """.formatted(component, flexible))));
+
+        assertEquals(List.of("Bill", "Refund"), Page.matches("\\[" + id + "].* (Bill|Refund)\\b", advice), advice);
     }
 
     @Test

@@ -46,7 +46,7 @@ class FlagAdviceTest {
     @CsvSource({"tagged, '', 01 00 02 0261", "flexible, 0000, 0261 00"})
     void theAdviceForAReleasedMessageKeepsItsVersion(String attribute, String released, String added) {
         String advice = advice("versions = \"0\"", attribute + " = \"true\"");
-        String versions = Page.matches("raise the message to (\\S+)", advice).get(0);
+        String versions = Page.matches("raise Note to (\\S+)", advice).get(0);
         String flexible = attributes("flexible", advice.substring(advice.indexOf(RELEASED)));
 
         MessageCodec<?> codec = codec("versions = " + versions + ", " + flexible, attributes("tag|versions", advice));

@@ -51,10 +51,10 @@ class SchemaWordsTest {
                         + "strings or bytes, " + "but g is an int. Remove `flexibleVersions`.",
                 "[TagMissing] Rule1.json:5: field B: A field that is tagged in versions 2+ requires `tag`. "
                         + "Restore the released attributes, or for a new field add `\"tag\": 1`.",
-                "[TagBeforeFlexible] Rule1.json:12: field H: Tagged fields require flexible versions, which start at 2, "
+                "[TagBeforeFlexible] Rule1.json:12: field H: Tagged fields require flexible versions, which start at 2 in Rule, "
                         + "but `taggedVersions` starts at 1. "
                         + "For a new field, write `\"versions\": \"2+\"` and `\"taggedVersions\": \"2+\"`. "
-                        + "For a released untagged field, raise the message to \"0-5\" and write "
+                        + "For a released untagged field, raise Rule to \"0-5\" and write "
                         + "`\"versions\": \"0+\"` and `\"taggedVersions\": \"5+\"`.",
                 "[PrimitiveNullable] Rule1.json:9: field E: e is an int, which cannot be null. "
                         + "Remove `nullableVersions`. To make an unreleased field optional, "
@@ -83,7 +83,7 @@ class SchemaWordsTest {
                 "[RequestName] Rule1.json:3: The name of a request must end in Request, but was \"Rule\". "
                         + "Write `\"name\": \"RuleRequest\"`.",
                 "[StructNever] Rule1.json:6: field A.B: b is never encoded, because it has versions 2+, "
-                        + "but the enclosing struct has only 0-1. "
+                        + "but the enclosing struct has only versions 0-1 of Rule. "
                         + "Remove the field if no other message uses it. "
                         + "Write \"0+\" only if those versions are unreleased.");
     }
