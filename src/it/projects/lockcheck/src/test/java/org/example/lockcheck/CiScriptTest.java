@@ -144,7 +144,7 @@ class CiScriptTest {
         override("pay.PayRequest.Cents: never deployed");
 
         assertFails(
-                "echo overrides > api/wire.lock.base.checked; " + PUSH,
+                "echo '# rules 2' > api/wire.lock.base.checked; " + PUSH,
                 "BUILD SUCCESS",
                 "No compilation checked all of api/wire.lock");
     }
