@@ -60,7 +60,8 @@ public final class StaticChecks {
                 sets.computeIfAbsent(set, key -> new ArrayList<>()).add(file);
             }
         }
-        int findings = sets.entrySet().parallelStream()
+        // NullAway is not thread-safe: its dataflow library has a static hash map, in which a race can loop forever.
+        int findings = sets.entrySet().stream()
                 .mapToInt(set -> check(set.getKey(), set.getValue(), uncheckedClasses))
                 .sum();
         int files = sets.values().stream().mapToInt(List::size).sum();
