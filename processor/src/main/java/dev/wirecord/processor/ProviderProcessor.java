@@ -211,7 +211,8 @@ public final class ProviderProcessor extends AbstractProcessor {
                 .filter(type -> !messages.contains(type.toString()))
                 .map(type -> MessagePipeline.list(processingEnv, compiled, type))
                 .filter(other -> other.isComplete()
-                        && (!DistinctKeys.isTaken(other, current) || index.isStillDeclared(other.type(), compiled)))
+                        && DistinctKeys.withKeyOf(other, current)
+                                .allMatch(message -> index.isCopy(message.type(), other.type(), compiled)))
                 .toList();
     }
 

@@ -29,6 +29,7 @@ class PartialBuildsTest {
 
     @BeforeEach
     void compileTwoRequests() throws IOException {
+        Files.createDirectories(root.resolve("src/shop"));
         classes = Files.createDirectory(root.resolve("classes"));
         app = workspace(classes).withOption("-Awirecord.lock=" + root.resolve("wire.lock"));
         assertEquals("", app.compile(backdate(request("GetRequest", 1001)), backdate(request("PutRequest", 1002))));
@@ -56,6 +57,17 @@ class PartialBuildsTest {
                 .withOption("-Awirecord.lock=" + root.resolve("wire.lock"));
 
         assertRenamed(app.compile(source("AddRequest"), source("PutRequest")));
+        assertRegistry("AddRequest", "PutRequest");
+    }
+
+    @Test
+    void onlyAFileThatMavenHasExcludedBeforeReplacesTheOriginal() throws IOException {
+        assertTrue(app.compile(backdate(request("AddRequest", 1001))).contains("[ApiKeyTaken]"));
+        app.withOption("-sourcepath").withOption(root.resolve("src").toString());
+        assertTrue(app.compile(request("AddRequest", 1001)).contains("[ApiKeyTaken]"));
+
+        assertRenamed(app.compile(backdate(source("AddRequest"))));
+
         assertRegistry("AddRequest", "PutRequest");
     }
 
@@ -230,6 +242,6 @@ class PartialBuildsTest {
     }
 
     private Path source(String name) {
-        return root.resolve(name + ".java");
+        return root.resolve("src/shop/" + name + ".java");
     }
 }

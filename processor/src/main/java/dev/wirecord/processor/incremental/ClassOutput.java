@@ -63,7 +63,7 @@ public final class ClassOutput {
         }
     }
 
-    /** Returns when a file in an output location was last modified, or 0 if it does not exist. */
+    /** Returns when a file in a location was last modified, or 0 if it does not exist. */
     public static long lastModified(ProcessingEnvironment environment, StandardLocation location, String path) {
         try {
             FileObject file = environment.getFiler().getResource(location, "", path);

@@ -70,18 +70,30 @@ public final class MessageIndex {
         return MessageAnnotations.isMessage(type) && output.has(type) && !isSourceGone(type.toString());
     }
 
-    /** Returns whether the source of one of the {@link #others} is known to declare it still. */
-    public boolean isStillDeclared(TypeElement type, CompiledTypes compiled) {
-        String path = ClassName.get(type).topLevelClassName().canonicalName().replace('.', '/');
+    /** Returns whether a compiled message with the API key of one of the {@link #others} is its copy, and not its replacement. */
+    public boolean isCopy(TypeElement message, TypeElement original, CompiledTypes compiled) {
+        String path =
+                ClassName.get(original).topLevelClassName().canonicalName().replace('.', '/');
+        String source = sources.getOrDefault(original.toString(), "");
         long classTime = ClassOutput.lastModified(environment, StandardLocation.CLASS_OUTPUT, path + ".class");
         // A generated source outlasts its input.
-        boolean isGenerated = ClassOutput.lastModified(environment, StandardLocation.SOURCE_OUTPUT, path + ".java") > 0;
+        boolean isGenerated = exists(StandardLocation.SOURCE_OUTPUT, path + ".java");
         // File times are not enough: classes from a build cache are newer than any edit.
-        return !isGenerated
-                && sourceFile(type.toString())
-                        .filter(file -> file.toFile().lastModified() < classTime)
-                        .isPresent()
-                && !compiledSources(compiled).contains(sources.get(type.toString()));
+        boolean isStillDeclared =
+                isOlder(source, classTime) && !compiledSources(compiled).contains(source);
+        // Maven passes a source path, and compiles every new file on it. If it left this one out before, then its
+        // excludes select one of the two.
+        boolean wasExcluded =
+                isOlder(source(message), classTime) && exists(StandardLocation.SOURCE_PATH, path + ".java");
+        return !isGenerated && isStillDeclared && !wasExcluded;
+    }
+
+    private boolean exists(StandardLocation location, String path) {
+        return ClassOutput.lastModified(environment, location, path) > 0;
+    }
+
+    private boolean isOlder(String source, long time) {
+        return file(source).filter(file -> file.toFile().lastModified() < time).isPresent();
     }
 
     /**
@@ -104,11 +116,12 @@ public final class MessageIndex {
     }
 
     private boolean isSourceGone(String message) {
-        return sourceFile(message).filter(file -> !Files.exists(file)).isPresent();
+        return file(sources.getOrDefault(message, ""))
+                .filter(file -> !Files.exists(file))
+                .isPresent();
     }
 
-    private Optional<Path> sourceFile(String message) {
-        String source = sources.getOrDefault(message, "");
+    private Optional<Path> file(String source) {
         return source.isEmpty() ? Optional.empty() : output.folder().map(folder -> folder.resolve(source));
     }
 

@@ -8,6 +8,7 @@ import dev.wirecord.schema.MessageType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Two requests, or two responses, of one key would only be found when a program starts. Records of a log have their ids
@@ -36,9 +37,7 @@ public final class DistinctKeys {
             // A source that is no longer part of the build looks like one that did not need compiling.
             String advice = " If you have excluded " + other.type().getSimpleName()
                     + " from compilation, clean the build, as with `mvn clean` or IntelliJ IDEA's \"Rebuild Project\".";
-            listed.stream()
-                    .filter(message -> isTaken(other, List.of(message)))
-                    .forEach(message -> report(message, other, advice, diagnostics));
+            withKeyOf(other, listed).forEach(message -> report(message, other, advice, diagnostics));
         }
     }
 
@@ -52,10 +51,11 @@ public final class DistinctKeys {
                 advice);
     }
 
-    /** Whether one of the messages has the key of another, which is not among them. */
-    public static boolean isTaken(ListedMessage other, List<ListedMessage> messages) {
+    /** Returns the messages that have the key of another, which is not among them. */
+    public static Stream<ListedMessage> withKeyOf(ListedMessage other, List<ListedMessage> messages) {
         return other.model().schema().type().hasApiKey()
-                && messages.stream().anyMatch(message -> scopedKey(message).equals(scopedKey(other)));
+                ? messages.stream().filter(message -> scopedKey(message).equals(scopedKey(other)))
+                : Stream.empty();
     }
 
     private static String scopedKey(ListedMessage message) {
