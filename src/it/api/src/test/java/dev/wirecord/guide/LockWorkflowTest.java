@@ -15,19 +15,23 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class LockWorkflowTest extends LockScriptFixture {
 
-    /** The second script, which passes {@code lock.base} in {@code check} mode and searches the log for a note. */
+    /** The script that passes {@code lock.base} in {@code check} mode and searches the log for a note. */
     private static final String CI = "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-base.sh");
 
     /** The first script, which builds a second time in {@code compare} mode. */
     private static final String FIRST_CI = Repository.read("src/it/api/released/check-lock.sh");
 
-    /** The third script, which uses {@code strict} mode and requires receipts. */
+    /** The script that uses {@code strict} mode and requires receipts. */
     private static final String STRICT_CI =
             "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-strict.sh");
 
-    /** The fourth script, which passes the new names of {@code wire.overrides} to the processor. */
+    /** The script that passes the new names of {@code wire.overrides} to the processor. */
     private static final String OVERRIDES_CI =
             "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-overrides.sh");
+
+    /** The script that requests its checks with {@code # rules 2}. */
+    private static final String RULES_2_CI =
+            "BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock-rules-2.sh");
 
     /** Deploys a tagged field, and then reverts its commit on a branch. */
     @BeforeEach
@@ -191,12 +195,29 @@ class LockWorkflowTest extends LockScriptFixture {
 
     @Test
     void withTheOverridesScriptARevertedFieldFailsWithoutItsLine() throws Exception {
-        Result reverted = run(OVERRIDES_CI);
-        assertEquals(1, reverted.status());
-        assertTrue(reverted.output().contains("`Order.Coupon: <reason>`"), reverted.output());
+        assertFailsWithoutItsLine(OVERRIDES_CI);
+    }
+
+    @Test
+    void withTheRules2ScriptARevertedFieldFailsWithoutItsLine() throws Exception {
+        assertFailsWithoutItsLine(RULES_2_CI);
+    }
+
+    @Test
+    void withTheRules2ScriptARenumberedFieldFailsWithoutItsLine() throws Exception {
+        write("String id, @KafkaField(tag = 0) String voucher, @KafkaField(tag = 1) String coupon", "");
+        assertPasses("mvn compile && git commit -qam renumber");
+
+        assertFailsWithoutItsLine(RULES_2_CI);
+    }
+
+    private void assertFailsWithoutItsLine(String script) throws Exception {
+        Result rejected = run(script);
+        assertEquals(1, rejected.status());
+        assertTrue(rejected.output().contains("`Order.Coupon: <reason>`"), rejected.output());
 
         assertPasses("echo 'Order.Coupon: never deployed' > wire.overrides && git add . && git commit -qm Override");
-        Result overridden = run(OVERRIDES_CI);
+        Result overridden = run(script);
         assertEquals(0, overridden.status(), overridden.output());
         assertTrue(overridden.output().endsWith("Checked wire.lock.\n"), overridden.output());
         assertEquals("", run("git status --porcelain").output());
