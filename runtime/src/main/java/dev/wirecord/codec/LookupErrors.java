@@ -24,7 +24,7 @@ final class LookupErrors {
         if (!first.entry().recordName().equals(second.entry().recordName())) {
             text += first.entry().name().equals(second.entry().name())
                     ? ". Both declare the same message: remove one, or use its codec's INSTANCE without a registry"
-                    : ". Give your message another apiKey; Kafka's own keys are below 100";
+                    : ". Give your message another apiKey; choose 1000 or more, to stay clear of Kafka's own keys";
         }
         if (first.providerName().equals(second.providerName())) {
             return new DuplicateCodecException(text);

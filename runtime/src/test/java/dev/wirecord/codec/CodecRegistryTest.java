@@ -143,7 +143,8 @@ class CodecRegistryTest {
 
         assertEquals(
                 "two codecs for the request with API key 7: those of " + One.class.getName() + " and "
-                        + Two.class.getName() + ". Give your message another apiKey; Kafka's own keys are below 100",
+                        + Two.class.getName()
+                        + ". Give your message another apiKey; choose 1000 or more, to stay clear of Kafka's own keys",
                 assertThrows(DuplicateCodecException.class, () -> CodecRegistry.of(one, two))
                         .getMessage());
     }
