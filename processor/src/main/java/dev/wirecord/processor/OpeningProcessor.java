@@ -118,15 +118,20 @@ public final class OpeningProcessor extends AbstractProcessor {
         }
         if (!round.processingOver()) {
             // No Problem, which are about sources: this has no place in one.
-            processingEnv
-                    .getMessager()
-                    .printMessage(
-                            Diagnostic.Kind.ERROR,
-                            String.format(
-                                    "[ProcessorPath] The processor path has wirecord-processor without %s. "
-                                            + "Add what is missing, or have Maven or Gradle resolve wirecord-processor, which brings it.",
-                                    String.join(", ", missing)));
+            processingEnv.getMessager().printMessage(Diagnostic.Kind.ERROR, "[ProcessorPath] " + advice(missing));
         }
         return true;
+    }
+
+    private static String advice(List<String> missing) {
+        // The jar is an automatic module, for which javac resolves no library that has a module descriptor.
+        if (OpeningProcessor.class.getModule().isNamed()) {
+            return "wirecord-processor cannot load its libraries from the processor module path. "
+                    + "Pass the same jars to javac with `--processor-path` instead of `--processor-module-path`.";
+        }
+        return String.format(
+                "The processor path has wirecord-processor without %s. "
+                        + "Add what is missing, or have Maven or Gradle resolve wirecord-processor, which brings it.",
+                String.join(", ", missing));
     }
 }

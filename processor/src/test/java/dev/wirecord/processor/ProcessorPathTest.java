@@ -1,6 +1,7 @@
 package dev.wirecord.processor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.Sources;
@@ -9,35 +10,64 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The processor's jar without its libraries; a javac of its own, because one in the tests' JVM would find them. */
 class ProcessorPathTest {
 
+    @TempDir
+    private Path folder;
+
     @Test
-    void whatIsMissingIsSaidOnce(@TempDir Path folder) throws IOException, InterruptedException {
-        Path source = folder.resolve("Quota.java");
-        Files.writeString(source, Sources.message("Quota", "int id").getCharContent(true));
-        Process javac = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
-                        "-processorpath",
-                        Compilations.processorAlone().toString(),
-                        "-classpath",
-                        Compilations.classPath().stream()
-                                .map(File::toString)
-                                .collect(Collectors.joining(File.pathSeparator)),
-                        source.toString())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(javac.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(1, javac.waitFor());
+    void whatIsMissingIsSaidOnce() throws IOException, InterruptedException {
         assertEquals("""
                 error: [ProcessorPath] The processor path has wirecord-processor without wirecord-annotations, \
                 wirecord-runtime, javapoet. Add what is missing, or have Maven or Gradle resolve wirecord-processor, \
                 which brings it.
                 1 error
-                """, output.replace("\r\n", "\n"));
+                """, compile(1, "-processorpath", List.of(Compilations.processorAlone())));
+    }
+
+    @Test
+    void theProcessorModulePathGetsAnOptionThatWorks() throws IOException, InterruptedException {
+        File jar = folder.resolve("wirecord-processor.jar").toFile();
+        String[] arguments = {
+            "cf", jar.toString(), "-C", Compilations.processorAlone().toString(), "."
+        };
+        assertEquals(0, ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, arguments));
+        List<File> path = new ArrayList<>(List.of(jar));
+        path.addAll(Compilations.processorLibraries());
+
+        assertEquals("""
+                error: [ProcessorPath] wirecord-processor cannot load its libraries from the processor module path. \
+                Pass the same jars to javac with `--processor-path` instead of `--processor-module-path`.
+                1 error
+                """, compile(1, "--processor-module-path", path));
+        assertEquals("", compile(0, "--processor-path", path));
+        assertTrue(Files.exists(folder.resolve("QuotaCodec.class")));
+    }
+
+    private String compile(int expectedStatus, String option, List<File> processorPath)
+            throws IOException, InterruptedException {
+        Path source = folder.resolve("Quota.java");
+        Files.writeString(source, Sources.message("Quota", "int id").getCharContent(true));
+        Process javac = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
+                        option,
+                        Compilations.joined(processorPath),
+                        "-classpath",
+                        Compilations.joined(Compilations.classPath()),
+                        "-d",
+                        folder.toString(),
+                        source.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(javac.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(expectedStatus, javac.waitFor(), output);
+        return output.replace("\r\n", "\n");
     }
 }

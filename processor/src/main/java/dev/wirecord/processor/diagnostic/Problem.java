@@ -26,6 +26,8 @@ public enum Problem implements ProblemType {
     PROVIDER_UNLISTED(
             Kind.WARNING,
             "Module %s does not provide its codecs, so `CodecRegistry.load()` will not find them. Write `provides dev.wirecord.codec.CodecProvider with %s;`."),
+    PROVIDER_MODULE(
+            "javac compiles several modules at once, and cannot tell which of them gets the list of codecs. Pass `--default-module-for-created-files=%s` to javac. If another module has messages too, compile it separately."),
     PROVIDER_NAME("wirecord.provider must be a class name, but was \"%s\". Write `-Awirecord.provider=%s`."),
     PROVIDER_PACKAGE(
             "%s is in the unnamed package, which the provider %s cannot import. Move the record into a package, or write `-Awirecord.provider=%s`."),

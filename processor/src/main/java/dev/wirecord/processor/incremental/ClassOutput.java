@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javax.annotation.processing.Filer;
+import javax.annotation.processing.FilerException;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.SourceVersion;
+import javax.lang.model.element.ModuleElement;
 import javax.lang.model.element.TypeElement;
 import javax.tools.FileObject;
 import javax.tools.StandardLocation;
@@ -60,6 +62,21 @@ public final class ClassOutput {
                     .toUri());
         } catch (IOException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Returns whether each module has its own directory, and javac does not know which of them gets a resource. */
+    public boolean needsDefaultModule(ModuleElement module) {
+        return !module.isUnnamed() && !isLocation("") && isLocation(module.getQualifiedName() + "/");
+    }
+
+    private boolean isLocation(String moduleAndPackage) {
+        try {
+            // A name that no processor writes, because the Filer also rejects a file that it has created.
+            environment.getFiler().getResource(StandardLocation.CLASS_OUTPUT, moduleAndPackage, "module-info.class");
+            return true;
+        } catch (IOException e) {
+            return !(e instanceof FilerException);
         }
     }
 

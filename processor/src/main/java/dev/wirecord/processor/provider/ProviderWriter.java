@@ -25,6 +25,7 @@ import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.ModuleElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.tools.StandardLocation;
@@ -142,6 +143,16 @@ public final class ProviderWriter {
             writer.write(provider, type, origins);
         }
         written.add(provider);
+    }
+
+    /** Returns whether the compiler knows where the service file of a message belongs, and otherwise reports an error. */
+    public boolean checkServiceLocation(TypeElement message) {
+        ModuleElement module = elements.getModuleOf(message);
+        if (module == null || !output.needsDefaultModule(module)) {
+            return true;
+        }
+        writer.report(message, Problem.PROVIDER_MODULE, module.getQualifiedName());
+        return false;
     }
 
     /** Lists the written providers in the service file. */

@@ -46,7 +46,7 @@ class DiagnosticsPageTest {
 
             This page has every error, warning and note of the annotation processor, with the lines that cause it unless they are too many. It is generated from the processor's tests.
 
-            An error fails the build, a warning fails it only with `-Werror`, and a note never does. `@SuppressWarnings("wirecord")` silences most warnings and notes, but none of the [wire lock](lock.md).
+            An error fails the build, a warning fails it only with `-Werror`, and a note never does. `@SuppressWarnings("wirecord")` silences most warnings and notes, but no note of the [wire lock](lock.md) whose id starts with `Lock`.
 
             The listings omit imports. Unless a listing names its file, it is inside `class Input` of the package `org.example`. Annotations named `@Json...` are Jackson's.
 

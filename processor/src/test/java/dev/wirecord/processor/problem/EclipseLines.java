@@ -1,7 +1,6 @@
 package dev.wirecord.processor.problem;
 
 import dev.wirecord.processor.fixture.Folders;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -41,7 +40,7 @@ record EclipseLines(ProblemFolder folder) {
     /** Whether it can be asked for the problem. */
     boolean isComparable() {
         // SchemaClassesStale reports a bug of javac.
-        return !Files.exists(folder.path().resolve("module-info.java"))
+        return folder.inputs().stream().noneMatch(file -> file.endsWith("module-info.java"))
                 && !folder.id().equals("SchemaClassesStale");
     }
 

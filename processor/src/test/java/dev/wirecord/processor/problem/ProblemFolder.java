@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
@@ -145,6 +144,6 @@ record ProblemFolder(Path path) {
     }
 
     static String modules() {
-        return Compilations.classPath().stream().map(File::toString).collect(Collectors.joining(File.pathSeparator));
+        return Compilations.joined(Compilations.classPath());
     }
 }

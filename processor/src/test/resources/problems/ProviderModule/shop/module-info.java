@@ -1,0 +1,4 @@
+module shop {
+    requires static dev.wirecord.annotation;
+    requires dev.wirecord.runtime;
+}
