@@ -48,7 +48,7 @@ class CiScriptTest {
         shop.succeed("git revert --no-edit HEAD");
         assertFails(PULL_REQUEST, "[LockBaseChanged]");
 
-        Page chapter = Page.read("guide/03-change-an-api.md").section("Use the lock in a team");
+        Page chapter = Page.read("guide/13-release.md").section("Use the lock in a team");
         override(chapter.blocks("properties").get(0));
         assertPasses(PULL_REQUEST);
 
