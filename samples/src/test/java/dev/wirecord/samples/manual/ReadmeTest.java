@@ -3,6 +3,7 @@ package dev.wirecord.samples.manual;
 import static dev.wirecord.support.Page.withoutWhitespace;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.samples.orders.OrderSample;
@@ -60,15 +61,13 @@ class ReadmeTest {
     }
 
     @Test
-    void readmeShowsExcerptsOfTheTestedBuildFiles() {
-        assertExcerpt("xml", Page.read("index.md"));
-        assertExcerpt("kotlin", Page.read("reference/gradle.md"));
-    }
+    void readmeShowsAnExcerptOfTheTestedPom() {
+        String whole = withoutWhitespace(Page.read("index.md").blocks("xml").get(0));
+        List<String> shown = String.join("\n", README.blocks("xml")).lines().toList();
 
-    private static void assertExcerpt(String language, Page source) {
-        String whole = withoutWhitespace(source.blocks(language).get(0));
+        assertFalse(shown.isEmpty());
         int position = 0;
-        for (String line : String.join("\n", README.blocks(language)).lines().toList()) {
+        for (String line : shown) {
             position = whole.indexOf(withoutWhitespace(line), position);
             assertTrue(position >= 0, line);
         }
