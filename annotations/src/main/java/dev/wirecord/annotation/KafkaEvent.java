@@ -7,24 +7,24 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares a record or class that is stored in a topic. It is shorthand for {@code @KafkaMessage(type = DATA, versions = "1",
- * flexible = "0+")} with Java's defaults instead of Kafka's. At every depth:
+ * Declares a record or class that is stored in a topic. Use {@link #byName} for the values of a topic, from the first
+ * release, because a topic cannot switch later.
+ *
+ * <pre>{@code
+ * @KafkaEvent(byName = true)
+ * record Order(Long id, String source, int count, String coupon, TaggedFields unknown) {}
+ * }</pre>
+ *
+ * <p>Without {@code byName}, fields are identified by position, and a field that is added to a released event needs a tag.
+ *
+ * <p>An event is a {@code @KafkaMessage(type = DATA, versions = "1", flexible = "0+")} with Java's defaults instead of
+ * Kafka's, and serializers need no version for it. At every depth:
  *
  * <ul>
  *   <li>a component of a reference type is nullable and null by default, unless it is an optional or has {@code
  *       nullable = "none"}. The elements of collections must not be null;
  *   <li>{@code Instant} and {@code Duration} keep their nanoseconds.
  * </ul>
- *
- * <p>Serializers need no version for an event. Use {@link #byName} for the values of a topic, from the first release:
- * a topic cannot switch later.
- *
- * <pre>{@code
- * @KafkaEvent(byName = true)
- * record Order(Long id, String source, int count, String note, TaggedFields unknown) {}
- * }</pre>
- *
- * <p>Without it, fields are identified by position, and a field that is added to a released event needs a tag.
  *
  * <p>For several event types in one topic, annotate a sealed interface or sealed abstract class; unless it is stored by name, each case needs a {@link KafkaCode}. Its schema
  * and bytes are those of a record with one required component, {@code value}, of that type.
@@ -35,11 +35,12 @@ import java.lang.annotation.Target;
  * field, also to null, and creates mutable collections. A final field must be a parameter, a mutable collection or a
  * constant. Encoding rejects an instance of a subclass.
  *
- * <p>The outermost annotation decides the bytes of a record. An event must not be a part of a {@link KafkaMessage}.
+ * <p>The outermost annotation decides the bytes of a record. An event must not be a part of a {@link KafkaMessage}. If
+ * a message and an event both contain a record, its builder has the message's defaults.
  *
- * <p>{@code nullable = "none"} makes a component required, and gives the field the default of its type. A boxed number,
- * UUID, enum or date needs it to have a {@code defaultValue}. A record that both a message and an event use has the
- * message's builder.
+ * <p>Without {@code byName}, {@code nullable = "none"} makes a component required, so encoding rejects null, and gives the
+ * field the default of its type. A boxed number, UUID, enum or date then needs it to have a {@code defaultValue}. With
+ * {@code byName}, it does <b>not</b> reject null: the field is omitted, and is read back as its default, such as {@code ""}.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -50,8 +50,9 @@ public @interface KafkaField {
 
     /**
      * The field's value when it is absent, written as in Kafka's schemas: {@code "true"}, {@code "-1"}, {@code
-     * "0x7fffffff"}, any text for a string, {@code "null"} for a field that can be null. If not set, the default is
-     * zero, empty or, for records, null. An enum takes the name of a constant, and a time takes ISO-8601 text.
+     * "0x7fffffff"}, any text for a string, {@code "null"} for a field that can be null. If not set, the default in a
+     * message is zero, empty, a nested record with the defaults of its fields, or null for {@code Records}. In an event,
+     * a nullable field defaults to null. An enum takes the name of a constant, and a time takes ISO-8601 text.
      */
     String defaultValue() default "";
 

@@ -17,12 +17,16 @@ import org.apache.kafka.common.serialization.Serializer;
  * A {@link WirecordSerializer} and a {@link WirecordDeserializer} for one record, or one per topic. Create it with {@code of},
  * or name this class in a client's configs together with the configs below. Thread-safe and serializable.
  *
+ * <pre>{@code
+ * Serde<Order> orders = WirecordSerde.of(Order.class).withTypeHeader();
+ * }</pre>
+ *
  * <p>The versions to write default to {@code "1+"} for a {@code @KafkaEvent}, and are required for any other record. With a
  * range, a value that uses no new field keeps its bytes when the record gains a version: old readers still read it, keys
  * keep their partition, and joins keep matching.
  *
- * <p>A Java-serialized copy keeps the record class and the versions, and uses the generation of the record that its own
- * class loader has.
+ * <p>Java serialization keeps the record class and the versions. After Java deserialization, the serde uses the record
+ * class and codec on the new class path, which may be those of another release.
  *
  * @param <T> the record
  */
@@ -48,10 +52,13 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
     /**
      * The config that maps topics to the record classes of values: a list of {@code topic:class} or
      * {@code topic:class:versions}. An entry also covers the topic's retry and dead letter topics, such as
-     * {@code orders-retry-0} and {@code orders-dlt}. Other topics have {@link #VALUE_CLASS_CONFIG}. Without that config,
-     * a record that Spring Kafka, Spring Cloud Stream or Quarkus has republished has the class of the source topic in its
-     * header, and any other record is an error. With it, the header applies only to a topic with the framework's default
-     * name, such as {@code dead-letter-topic-orders}.
+     * {@code orders-retry-0} and {@code orders-dlt}. Other topics have the class in {@link #VALUE_CLASS_CONFIG}.
+     *
+     * <p>When Spring Kafka, Spring Cloud Stream or Quarkus republishes a failed record, it names the source topic in a header.
+     * If {@link #VALUE_CLASS_CONFIG} is not set, such a record has the class of its source topic, and any other record of an
+     * unlisted topic is an error. If that config is set, the source topic counts only in a topic with the framework's default
+     * name, such as {@code dead-letter-topic-orders}. The manual's page on the serde has all rules, under "Retry and dead
+     * letter topics".
      */
     public static final String VALUE_TOPICS_CONFIG = "wirecord.value.topics";
 
