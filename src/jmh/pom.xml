@@ -338,6 +338,17 @@
                   <commandlineArgs>-cp %classpath dev.wirecord.jmh.cost.Cost "${maven.multiModuleProjectDirectory}/catalog/target/schemas/clients/common/message"</commandlineArgs>
                 </configuration>
               </execution>
+              <execution>
+                <id>first-value</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>java</executable>
+                  <commandlineArgs>-cp %classpath dev.wirecord.jmh.cost.FirstValueCost</commandlineArgs>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>
