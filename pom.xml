@@ -62,7 +62,7 @@
     <flattened.scm>remove</flattened.scm>
     <flattened.developers>remove</flattened.developers>
 
-    <!-- Test JVMs are short-lived and share the cores: the C2 compiler took half of their CPU time, and parallel GC gains nothing.
+    <!-- Test JVMs are short-lived and share the cores: the C2 compiler would take half of their CPU time, and parallel GC gains nothing.
          With C1 alone the code cache would shrink to 48 MB. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jvm>
     <test.timeout.mode>disabled_on_debug</test.timeout.mode>
