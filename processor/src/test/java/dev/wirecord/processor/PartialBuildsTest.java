@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,9 +137,137 @@ class PartialBuildsTest {
                 "", app.with(api).compile(write("Main", "class Main { Object codec = GetRequestCodec.INSTANCE; }")));
 
         assertRegistry("GetRequest", "PutRequest");
-        try (var left = Files.newDirectoryStream(classes.resolve("shop"), "GetRequest*")) {
-            assertFalse(left.iterator().hasNext());
-        }
+        assertClasses("shop", "GetRequest*");
+    }
+
+    @Test
+    void aFailedBuildThatUnlistsAMessageDeletesItsGeneratedClasses() throws IOException {
+        delete("GetRequest");
+
+        String log = workspace(classes)
+                .compile(write("PutRequest", declaration("PutRequest", 1002) + " class Typo { int i = j; }"));
+
+        assertTrue(log.contains("cannot find symbol"), log);
+        assertClasses("shop", "GetRequest*");
+    }
+
+    @Test
+    void aMessageThatIsCutButNotYetPastedLosesAllGeneratedClasses() throws IOException {
+        String line = "{ record Line(@KafkaField(mapKey = true) int id) {} }";
+        String cart =
+                "@KafkaMessage(type = MessageType.DATA, versions = \"0\") record Cart(java.util.List<Line> lines) ";
+        assertEquals("", app.compile(write("Cart", cart + line)));
+        assertTrue(Files.exists(classes.resolve("shop/Cart_LineBuilder.class")));
+        assertTrue(Files.exists(classes.resolve("shop/Cart_LineIndex.class")));
+        delete("Cart");
+        Files.delete(classes.resolve("shop/Cart$Line.class"));
+
+        assertEquals("", app.compile(unrelated()));
+
+        assertClasses("shop", "Cart*");
+        assertRegistry("GetRequest", "PutRequest");
+    }
+
+    @Test
+    void aMessageInTheUnnamedPackageLosesItsGeneratedClasses() throws IOException {
+        Path source = Files.writeString(
+                root.resolve("src/AnyRequest.java"),
+                "import dev.wirecord.annotation.*;" + declaration("AnyRequest", 1003));
+        assertEquals("", app.compile(source));
+        Files.delete(source);
+        Files.delete(classes.resolve("AnyRequest.class"));
+
+        assertEquals("", app.compile(unrelated()));
+
+        assertClasses("", "AnyRequest*");
+    }
+
+    @Test
+    void aNestedMessageLosesItsGeneratedClassesAlthoughItsFileIsCompiled() throws IOException {
+        assertEquals("", app.compile(write("Api", "class Api { " + declaration("AnyRequest", 1003) + " }")));
+        Files.delete(classes.resolve("shop/Api$AnyRequest.class"));
+
+        assertEquals("", app.compile(write("Api", "class Api {}")));
+
+        assertClasses("shop", "Api*", "Api");
+    }
+
+    @Test
+    void aHandWrittenBuilderStaysAlthoughADependencyHasAGeneratedOne() throws IOException {
+        assertEquals(
+                "", app.compile(request("AddRequest", 1003), write("AddRequestBuilder", "class AddRequestBuilder {}")));
+        Workspace api = workspace(Files.createDirectory(root.resolve("api")));
+        assertEquals("", api.compile(source("AddRequest")));
+        delete("AddRequest");
+
+        // The output comes last on the class path, so the compiler sees only the dependency's builder.
+        assertEquals("", app.withoutOutputOnClassPath().with(api).with(app).compile(unrelated()));
+
+        assertClasses("shop", "AddRequest*", "AddRequestBuilder");
+    }
+
+    @Test
+    void theGeneratedClassesOfTypesWithSimilarNamesStay() throws IOException {
+        Path schemas = Files.createDirectory(root.resolve("schemas"));
+        Files.writeString(schemas.resolve("GetRequestIndex.json"), """
+                {"name": "GetRequestIndex", "type": "data", "validVersions": "0", "flexibleVersions": "0+", "fields": []}
+                """);
+        app = workspace(classes).withOption("-Awirecord.schemas=" + schemas);
+        assertEquals(
+                "",
+                app.compile(
+                        Files.writeString(
+                                source("package-info"), "@dev.wirecord.annotation.KafkaSchemas package shop;"),
+                        write("GetRequest_Part", "@KafkaStruct record GetRequest_Part(int id) {}")));
+        delete("GetRequest");
+
+        assertEquals("", app.compile(unrelated()));
+
+        assertClasses("shop", "GetRequest_*", "GetRequest_Part", "GetRequest_PartBuilder");
+        assertClasses("shop", "GetRequest{Codec,Index}.class", "GetRequestIndex");
+    }
+
+    @Test
+    void aProviderThatIsWrittenAgainKeepsTheNameOfADeletedMessage() throws IOException {
+        delete("GetRequest");
+
+        assertEquals(
+                "",
+                app.withOption("-Awirecord.provider=shop.GetRequestCodecProvider")
+                        .compile(unrelated()));
+
+        assertClasses("shop", "GetRequest*", "GetRequestCodecProvider");
+        assertRegistry("PutRequest");
+    }
+
+    @Test
+    void aRecordThatOnlyLosesItsAnnotationKeepsItsBuilder() throws IOException {
+        delete("GetRequest");
+
+        assertEquals("", workspace(classes).compile(write("GetRequest", "record GetRequest(int id) {}")));
+
+        assertTrue(Files.exists(classes.resolve("shop/GetRequestBuilder.class")));
+    }
+
+    @Test
+    void aFailedBuildKeepsTheBuilderOfARecordThatItCompiles() throws IOException {
+        delete("GetRequest");
+
+        String log = workspace(classes)
+                .compile(write("GetRequest", "record GetRequest(int id) { static int i = j; }"), source("PutRequest"));
+
+        assertTrue(log.contains("cannot find symbol"), log);
+        assertTrue(Files.exists(classes.resolve("shop/GetRequestBuilder.class")));
+    }
+
+    @Test
+    void theLastMessageTakesItsProviderOutOfAServiceFileThatTheCompilerDoesNotSee() throws IOException {
+        delete("GetRequest");
+        delete("PutRequest");
+
+        assertEquals("", workspace(classes).withoutOutputOnClassPath().compile(unrelated()));
+
+        assertRegistry();
     }
 
     @Test
@@ -198,6 +327,14 @@ class PartialBuildsTest {
 
     private static void assertRenamed(String log) {
         assertTrue(log.contains("Note: [LockRenamed] Message shop.GetRequest") && !log.contains("error"), log);
+    }
+
+    private void assertClasses(String directory, String glob, String... names) throws IOException {
+        List<String> found = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(classes.resolve(directory), glob)) {
+            files.forEach(file -> found.add(file.getFileName().toString().replace(".class", "")));
+        }
+        assertEquals(List.of(names), found.stream().sorted().toList());
     }
 
     private void assertRegistry(String... names) {

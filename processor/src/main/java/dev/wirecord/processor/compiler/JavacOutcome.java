@@ -20,10 +20,12 @@ public final class JavacOutcome implements TaskListener {
 
     private final JavacTask task;
     private final Set<CompilationUnitTree> units = new HashSet<>();
-    private final Set<String> pendingClasses = new HashSet<>();
+    private final Set<String> expectedClasses = new HashSet<>();
+    private final Set<String> writtenClasses = new HashSet<>();
     private boolean analyzed;
     private @Nullable Runnable action;
     private @Nullable Runnable failure;
+    private Runnable end = () -> {};
 
     private JavacOutcome(JavacTask task) {
         this.task = task;
@@ -41,7 +43,7 @@ public final class JavacOutcome implements TaskListener {
         Trees trees = Trees.instance(task);
         ElementFilter.typesIn(round.getRootElements()).stream()
                 .filter(type -> trees.getTree(type) != null)
-                .forEach(type -> pendingClasses.add(type.toString()));
+                .forEach(type -> expectedClasses.add(type.toString()));
     }
 
     /** Sets the action to run at the end of a successful compilation. */
@@ -56,6 +58,16 @@ public final class JavacOutcome implements TaskListener {
                 action.run();
             }
         });
+    }
+
+    /** Sets the action to run at the end of the compilation, even if it has failed. */
+    public void onEnd(Runnable end) {
+        this.end = end;
+    }
+
+    /** Returns whether javac has written a class. That includes those whose source it found on the source path. */
+    public boolean hasWritten(String name) {
+        return writtenClasses.contains(name);
     }
 
     /** Sets an action that reports an error. It runs unless the compilation succeeds with {@code -proc:only}. */
@@ -86,7 +98,7 @@ public final class JavacOutcome implements TaskListener {
                 // Lets javac free each syntax tree after generating its classes.
                 units.clear();
             }
-            case GENERATE -> pendingClasses.remove(String.valueOf(event.getTypeElement()));
+            case GENERATE -> writtenClasses.add(String.valueOf(event.getTypeElement()));
             case COMPILATION -> {
                 if (failure != null && !hasSucceeded()) {
                     fail();
@@ -94,6 +106,7 @@ public final class JavacOutcome implements TaskListener {
                 if (action != null && hasSucceeded()) {
                     action.run();
                 }
+                end.run();
             }
             default -> {}
         }
@@ -101,6 +114,6 @@ public final class JavacOutcome implements TaskListener {
 
     private boolean hasSucceeded() {
         // javac skips analysis with -proc:only, but also after unresolved symbols, which errorRaised() does not report.
-        return analyzed ? pendingClasses.isEmpty() : !UnresolvedSymbols.existIn(units, task);
+        return analyzed ? writtenClasses.containsAll(expectedClasses) : !UnresolvedSymbols.existIn(units, task);
     }
 }

@@ -134,9 +134,9 @@ public final class MessageIndex {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the number of messages that earlier compilations have listed. */
-    int size() {
-        return sources.size();
+    /** Returns the names of the messages that earlier compilations have listed. */
+    Set<String> names() {
+        return sources.keySet();
     }
 
     /** Writes the index for the next compilation, which finds it if classes are written to files. */

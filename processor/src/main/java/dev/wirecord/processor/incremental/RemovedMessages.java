@@ -1,20 +1,20 @@
 package dev.wirecord.processor.incremental;
 
+import static java.util.Objects.requireNonNull;
+
 import com.palantir.javapoet.ClassName;
 import dev.wirecord.annotation.WirecordGenerated;
 import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compiler.JavacEnvironment;
 import dev.wirecord.processor.compiler.JavacOutcome;
-import dev.wirecord.processor.model.StructModel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -27,19 +27,16 @@ import org.jspecify.annotations.Nullable;
  * Updates the output directory after messages were deleted or moved. IntelliJ's builder then deletes their classes, but keeps
  * the generated ones, and compiles none of the other messages.
  *
- * <p>Nothing changes until javac has written all classes. The first build after a deletion often fails, and the next one must
- * still find the message in the index.
+ * <p>A message loses its generated classes when it leaves the index, provided that its own class is gone and is not being
+ * compiled. They would otherwise hide those of the module to which it has moved, and no later build would know about them.
  */
 public final class RemovedMessages {
-
-    private static final List<String> GENERATED_SUFFIXES = List.of("Codec", "CodecProvider", "Builder");
 
     private final Elements elements;
     private final CompiledTypes compiled;
     private final ClassOutput output;
     private final MessageIndex index;
     private final List<String> names;
-    private final Map<String, String> resources = new LinkedHashMap<>();
     private @Nullable JavacOutcome outcome;
 
     /** Finds the messages, in the first round. Under other compilers than javac, there are none. */
@@ -51,7 +48,7 @@ public final class RemovedMessages {
         this.output = output;
         this.index = index;
         this.names = javac == null ? List.of() : index.removed(compiled);
-        if (javac != null && !names.isEmpty()) {
+        if (javac != null && !index.names().isEmpty()) {
             outcome = JavacOutcome.listen(javac);
         }
     }
@@ -63,7 +60,7 @@ public final class RemovedMessages {
 
     /** Returns the number of other messages in the index, including those that the compiler does not see. */
     public int remainingCount() {
-        return index.size() - names.size();
+        return index.names().size() - names.size();
     }
 
     /** Registers the classes of a round, which must compile before anything changes. */
@@ -73,74 +70,74 @@ public final class RemovedMessages {
         }
     }
 
-    /** Prepares a service file and an index with only the remaining messages. */
+    /**
+     * Schedules a service file and an index with only the remaining messages. They wait until javac has written all classes,
+     * because the first build after a deletion often fails, and the next one must then replace the provider.
+     */
     public void unlist(List<ClassName> providers, List<TypeElement> remaining) {
         // A module without messages can have its own service file, for hand-written providers.
         Stream<String> lines = providers.isEmpty()
-                ? output.providers().stream().filter(name -> exists(name) && !isGenerated(name))
+                ? output.providers().stream().filter(this::isHandWritten)
                 : providers.stream().map(ClassName::reflectionName);
-        resources.put(ClassOutput.SERVICE, lines.map(name -> name + "\n").collect(Collectors.joining()));
-        resources.put(MessageIndex.FILE, index.text(remaining));
+        String service = lines.map(name -> name + "\n").collect(Collectors.joining());
+        String messages = index.text(remaining);
+        JavacOutcome javac = requireNonNull(outcome);
+        Runnable deletion = deletion(javac, remaining);
+        javac.onClassesWritten(() -> {
+            replace(ClassOutput.SERVICE, service);
+            replace(MessageIndex.FILE, messages);
+            deletion.run();
+        });
     }
 
-    /** Schedules the changes, in the last round. */
-    public void finish() {
+    /** Schedules the deletion of what was generated for the messages that a newly written index lacks. */
+    public void deleteUnlisted(List<TypeElement> listed) {
         if (outcome != null) {
-            List<Path> shadowing = shadowingClasses();
-            outcome.onClassesWritten(() -> apply(shadowing));
+            outcome.onEnd(deletion(outcome, listed));
         }
     }
 
-    /** Returns the generated classes of the messages that are now in a dependency, whose own they would hide. */
-    private List<Path> shadowingClasses() {
-        List<Path> files = new ArrayList<>();
-        for (String message : names) {
-            if (output.isElsewhere(message, compiled)) {
-                ClassName type = ClassName.get(elements.getTypeElement(message));
-                GENERATED_SUFFIXES.stream()
-                        .map(suffix -> StructModel.generatedName(type, suffix).canonicalName())
-                        .filter(name -> isGenerated(name) && !compiled.has(elements.getTypeElement(name)))
-                        .forEach(name -> output.classFile(name).ifPresent(files::add));
-            }
-        }
-        return files;
+    /** Returns the action that deletes generated classes. It must wait until javac can no longer read them. */
+    private Runnable deletion(JavacOutcome javac, List<TypeElement> listed) {
+        Set<String> kept = listed.stream().map(TypeElement::toString).collect(Collectors.toSet());
+        List<String> unlisted = index.names().stream()
+                .filter(name -> !kept.contains(name) && !isCompiled(name))
+                .toList();
+        Set<String> sources = compiled.types();
+        // An imported record is generated too, and its name can end like that of an index or a builder.
+        Predicate<String> isKept = name -> kept.contains(name) || sources.contains(name) || javac.hasWritten(name);
+        return () -> unlisted.stream()
+                .filter(name -> !output.has(name))
+                .forEach(name -> GeneratedClasses.delete(output.folder().orElseThrow(), name, isKept));
     }
 
-    private boolean exists(String name) {
-        return output.has(name) || elements.getTypeElement(name.replace('$', '.')) != null;
-    }
-
-    private boolean isGenerated(String name) {
+    private boolean isCompiled(String name) {
         TypeElement type = elements.getTypeElement(name);
-        return type != null && type.getAnnotation(WirecordGenerated.class) != null;
+        return type != null && compiled.has(type);
     }
 
-    private void apply(List<Path> shadowing) {
+    private boolean isHandWritten(String provider) {
+        String name = provider.replace('$', '.');
+        Optional<Path> file = output.classFile(provider);
+        if (file.isPresent() && !isCompiled(name)) {
+            return !GeneratedClasses.isGenerated(file.get());
+        }
+        TypeElement type = elements.getTypeElement(name);
+        return type != null && type.getAnnotation(WirecordGenerated.class) == null;
+    }
+
+    /** Writes or deletes a resource directly, because the Filer is closed by now, and cannot delete a file. */
+    private void replace(String resource, String text) {
+        Path file = output.folder().orElseThrow().resolve(resource);
         try {
-            for (Map.Entry<String, String> resource : resources.entrySet()) {
-                // The Filer is closed by now, and cannot delete a file.
-                Path file = output.folder().orElseThrow().resolve(resource.getKey());
-                if (resource.getValue().isEmpty()) {
-                    Files.deleteIfExists(file);
-                } else {
-                    Files.createDirectories(file.getParent());
-                    Files.writeString(file, resource.getValue());
-                }
-            }
-            for (Path file : shadowing) {
-                deleteWithNestedClasses(file);
+            if (text.isEmpty()) {
+                Files.deleteIfExists(file);
+            } else {
+                Files.createDirectories(file.getParent());
+                Files.writeString(file, text);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void deleteWithNestedClasses(Path classFile) throws IOException {
-        String glob = classFile.getFileName().toString().replace(".class", "{,$*}.class");
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(classFile.getParent(), glob)) {
-            for (Path file : files) {
-                Files.delete(file);
-            }
         }
     }
 }
