@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies, renames, moves and deletes a message, and then compiles none of the others. */
@@ -323,6 +325,23 @@ class PartialBuildsTest {
         assertEquals("", workspace(output).compile(unrelated()));
 
         assertEquals("shop.GetRequestCodecProvider\n", Files.readString(output.resolve(ClassOutput.SERVICE)));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS) // Creating a symbolic link needs a privilege there.
+    void anOutputDirectoryBehindASymbolicLinkKeepsItsMessages() throws IOException {
+        Path link =
+                Files.createSymbolicLink(root.resolve("target"), Files.createDirectories(root.resolve("fast/disk")));
+        classes = Files.createDirectory(link.resolve("classes"));
+        app = workspace(classes).withUnresolvedLinks();
+        assertEquals("", app.compile(source("GetRequest"), source("PutRequest")));
+
+        assertEquals("", app.compile(request("AddRequest", 1003)));
+        assertRegistry("AddRequest", "GetRequest", "PutRequest");
+
+        delete("GetRequest");
+        assertEquals("", app.compile(unrelated()));
+        assertRegistry("AddRequest", "PutRequest");
     }
 
     private static void assertRenamed(String log) {

@@ -164,12 +164,17 @@ public final class MessageIndex {
             if (source == null) {
                 return sources.getOrDefault(message.toString(), "");
             }
-            return output.folder()
-                    .filter(folder -> "file".equals(source.getScheme()))
-                    .map(folder -> folder.relativize(Path.of(source)).toString().replace('\\', '/'))
-                    .orElse("");
-        } catch (IllegalArgumentException | LinkageError e) {
-            // Another compiler than javac, or a source on another drive.
+            Path folder = output.folder().orElse(null);
+            if (folder == null || !"file".equals(source.getScheme())) {
+                return "";
+            }
+            // Real paths, because the file system follows a symbolic link before it applies "..".
+            return folder.toRealPath()
+                    .relativize(Path.of(source).toRealPath())
+                    .toString()
+                    .replace('\\', '/');
+        } catch (IOException | IllegalArgumentException | LinkageError e) {
+            // Another compiler than javac, or a source that is unsaved or on another drive.
             return "";
         }
     }
