@@ -122,6 +122,7 @@
     <micronaut.version>4.10.8</micronaut.version>
     <!-- the version that kafka_2.13 brings log4j-core in -->
     <log4j.version>2.25.5</log4j.version>
+    <nb-javac.version>jdk-25+31.1</nb-javac.version>
     <netty.version>4.2.21.Final</netty.version>
     <older-netty.version>4.1.141.Final</older-netty.version>
     <picocli.version>4.7.7</picocli.version>

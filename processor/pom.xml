@@ -102,6 +102,32 @@
               </artifactItems>
             </configuration>
           </execution>
+          <!-- For NetBeansTest. On the test class path, these jars would duplicate the JDK's packages. -->
+          <execution>
+            <id>nb-javac</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/nb-javac</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.dukescript.nbjavac</groupId>
+                  <artifactId>nb-javac</artifactId>
+                  <version>${nb-javac.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.dukescript.nbjavac</groupId>
+                  <artifactId>nb-javac</artifactId>
+                  <version>${nb-javac.version}</version>
+                  <classifier>api</classifier>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <!-- For ExistingBuildersTest. On the test class path, every test compilation would discover this processor. -->
           <execution>
             <id>record-builder</id>

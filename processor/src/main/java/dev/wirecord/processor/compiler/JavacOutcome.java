@@ -1,5 +1,7 @@
 package dev.wirecord.processor.compiler;
 
+import static java.util.Objects.requireNonNull;
+
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TaskEvent;
@@ -15,10 +17,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs an action once javac has succeeded. The public API has no error count, but javac generates no more classes after an
  * error, or after a warning with {@code -Werror}. A compilation has therefore succeeded if every class was generated.
+ *
+ * <p>The compiler of the NetBeans editor accepts no listener. It compiles unsaved text, so it never counts as successful.
  */
 public final class JavacOutcome implements TaskListener {
 
-    private final JavacTask task;
+    private final @Nullable JavacTask task;
     private final Set<CompilationUnitTree> units = new HashSet<>();
     private final Set<String> expectedClasses = new HashSet<>();
     private final Set<String> writtenClasses = new HashSet<>();
@@ -27,19 +31,28 @@ public final class JavacOutcome implements TaskListener {
     private @Nullable Runnable failure;
     private Runnable end = () -> {};
 
-    private JavacOutcome(JavacTask task) {
+    private JavacOutcome(@Nullable JavacTask task) {
         this.task = task;
     }
 
     /** Starts listening to the compilation of javac's unwrapped environment. */
     public static JavacOutcome listen(ProcessingEnvironment javac) {
-        JavacOutcome outcome = new JavacOutcome(JavacTask.instance(javac));
-        outcome.task.addTaskListener(outcome);
+        JavacTask task;
+        try {
+            task = JavacTask.instance(javac);
+        } catch (UnsupportedOperationException e) {
+            return new JavacOutcome(null);
+        }
+        JavacOutcome outcome = new JavacOutcome(task);
+        task.addTaskListener(outcome);
         return outcome;
     }
 
     /** Adds the source classes of a round to those that javac must generate. */
     public void expect(RoundEnvironment round) {
+        if (task == null) {
+            return;
+        }
         Trees trees = Trees.instance(task);
         ElementFilter.typesIn(round.getRootElements()).stream()
                 .filter(type -> trees.getTree(type) != null)
@@ -73,6 +86,9 @@ public final class JavacOutcome implements TaskListener {
     /** Sets an action that reports an error. It runs unless the compilation succeeds with {@code -proc:only}. */
     public void failUnlessProcessingOnly(Runnable failure) {
         this.failure = failure;
+        if (task == null) {
+            fail();
+        }
     }
 
     @Override
@@ -114,6 +130,8 @@ public final class JavacOutcome implements TaskListener {
 
     private boolean hasSucceeded() {
         // javac skips analysis with -proc:only, but also after unresolved symbols, which errorRaised() does not report.
-        return analyzed ? writtenClasses.containsAll(expectedClasses) : !UnresolvedSymbols.existIn(units, task);
+        return analyzed
+                ? writtenClasses.containsAll(expectedClasses)
+                : !UnresolvedSymbols.existIn(units, requireNonNull(task));
     }
 }
