@@ -20,8 +20,9 @@ final class GeneratedClasses {
 
     private static final String EXTENSION = ".class";
 
-    /** The name of a generated class is that of its record, with {@code _} after each enclosing class, and a suffix. */
-    private static final Pattern NAME = Pattern.compile("(.+)(Codec|CodecProvider|Builder|Index)");
+    // The name of a generated class is that of its record, with "_" after each enclosing class, and a suffix.
+    private static final String NESTED = "(?:_[^$]+)?";
+    private static final String SUFFIX = "(?:Codec|CodecProvider|Builder|Index)";
 
     private GeneratedClasses() {}
 
@@ -59,13 +60,12 @@ final class GeneratedClasses {
             List<String> classes = classesIn(directory);
             Set<String> records =
                     classes.stream().map(GeneratedClasses::flatten).collect(Collectors.toSet());
+            Pattern names = Pattern.compile("(" + Pattern.quote(message) + NESTED + ")" + SUFFIX);
             for (String name : classes) {
-                Matcher generated = NAME.matcher(flatten(name));
+                Matcher generated = names.matcher(name);
                 if (generated.matches()
-                        && (generated.group(1) + "_").startsWith(flatten(message) + "_")
-                        && !records.contains(generated.group(1))
+                        && !records.contains(flatten(generated.group(1)))
                         && !isKept.test(name)
-                        && Files.exists(directory.resolve(name + EXTENSION))
                         && isGenerated(directory.resolve(name + EXTENSION))) {
                     deleteWithNestedClasses(directory, name, classes);
                 }
@@ -92,7 +92,7 @@ final class GeneratedClasses {
             throws IOException {
         for (String name : classes) {
             if (name.equals(topLevel) || name.startsWith(topLevel + "$")) {
-                Files.deleteIfExists(directory.resolve(name + EXTENSION));
+                Files.delete(directory.resolve(name + EXTENSION));
             }
         }
     }
