@@ -29,6 +29,7 @@ import javax.annotation.processing.Generated;
  * clients   -               COMPACT_ARRAY of UUID
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {

@@ -34,6 +34,7 @@ import javax.annotation.processing.Generated;
  * value     INT64
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class ParcelCodec extends MessageCodec<Parcel> {

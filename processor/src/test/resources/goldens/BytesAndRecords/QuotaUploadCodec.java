@@ -33,6 +33,7 @@ import javax.annotation.processing.Generated;
  * raw        -               COMPACT_RECORDS?
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class QuotaUploadCodec extends MessageCodec<QuotaUpload> {

@@ -33,6 +33,7 @@ import javax.annotation.processing.Generated;
  * plate     STRING  COMPACT_STRING
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class GateLogCodec extends MessageCodec<GateLog> {

@@ -6,6 +6,7 @@ import javax.annotation.processing.Generated;
 /**
  * Builds {@link GateLog.Car}. Components that are not set have the defaults of the schema.
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class GateLog_CarBuilder {

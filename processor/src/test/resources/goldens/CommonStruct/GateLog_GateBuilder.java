@@ -7,6 +7,7 @@ import javax.annotation.processing.Generated;
 /**
  * Builds {@link GateLog.Gate}. Components that are not set have the defaults of the schema.
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class GateLog_GateBuilder {

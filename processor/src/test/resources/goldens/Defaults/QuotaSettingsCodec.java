@@ -48,6 +48,7 @@ import javax.annotation.processing.Generated;
  * sampleMs  INT32
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {

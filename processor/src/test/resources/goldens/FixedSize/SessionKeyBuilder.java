@@ -9,6 +9,7 @@ import javax.annotation.processing.Generated;
 /**
  * Builds {@link SessionKey}. Components that are not set have the defaults of the schema.
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class SessionKeyBuilder {

@@ -27,6 +27,7 @@ import javax.annotation.processing.Generated;
  * mobile    BOOLEAN
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class SessionKeyCodec extends MessageCodec<SessionKey> {

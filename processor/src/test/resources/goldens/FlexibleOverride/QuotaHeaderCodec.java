@@ -24,6 +24,7 @@ import javax.annotation.processing.Generated;
  * token          -        BYTES    COMPACT_BYTES  -
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class QuotaHeaderCodec extends MessageCodec<QuotaHeader> {

@@ -64,6 +64,7 @@ import javax.annotation.processing.Generated;
  * unscaled  COMPACT_BYTES
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class OrderCodec extends MessageCodec<Order> {

@@ -28,6 +28,7 @@ import javax.annotation.processing.Generated;
  * limit     INT64   INT64
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest> {

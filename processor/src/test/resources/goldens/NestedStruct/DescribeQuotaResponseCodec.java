@@ -41,6 +41,7 @@ import javax.annotation.processing.Generated;
  * last      INT64
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuotaResponse> {

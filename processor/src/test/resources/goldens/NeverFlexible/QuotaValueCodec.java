@@ -22,6 +22,7 @@ import javax.annotation.processing.Generated;
  * reason    STRING
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class QuotaValueCodec extends MessageCodec<QuotaValue> {

@@ -34,6 +34,7 @@ import javax.annotation.processing.Generated;
  * name      STRING  COMPACT_STRING
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {

@@ -23,6 +23,7 @@ import javax.annotation.processing.Generated;
  * zone      -       STRING   STRING?  COMPACT_STRING
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {

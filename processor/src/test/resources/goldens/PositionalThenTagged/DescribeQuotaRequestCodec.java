@@ -26,6 +26,7 @@ import javax.annotation.processing.Generated;
  * hosts     -       ARRAY? of STRING  COMPACT_ARRAY? of STRING  tag 1, COMPACT_ARRAY? of STRING
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {

@@ -34,6 +34,7 @@ import javax.annotation.processing.Generated;
  * ids       ARRAY of UUID     COMPACT_ARRAY of UUID
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {

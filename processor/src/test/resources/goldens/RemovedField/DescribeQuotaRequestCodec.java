@@ -27,6 +27,7 @@ import javax.annotation.processing.Generated;
  * limit      -       -       -       -
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {

@@ -32,6 +32,7 @@ import javax.annotation.processing.Generated;
  * rack      -      STRING?  COMPACT_STRING?
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class MoveRequestCodec extends MessageCodec<MoveRequest> {

@@ -29,6 +29,7 @@ import javax.annotation.processing.Generated;
  * used      INT64
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuotaResponse> {

@@ -43,6 +43,7 @@ import javax.annotation.processing.Generated;
  * rack      tag 0, COMPACT_STRING
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuotaResponse> {

@@ -30,6 +30,7 @@ import javax.annotation.processing.Generated;
  * groupId   STRING  COMPACT_STRING
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {

@@ -29,6 +29,7 @@ import javax.annotation.processing.Generated;
  * addresses  -                COMPACT_ARRAY of UINT32
  * </pre>
  */
+@SuppressWarnings("all")
 @Generated("dev.wirecord.processor.CodecProcessor")
 @WirecordGenerated
 public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {

@@ -1,6 +1,7 @@
 package dev.wirecord.processor;
 
 import com.palantir.javapoet.ClassName;
+import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.processor.companion.CompanionClasses;
 import dev.wirecord.processor.compilation.CompiledTypes;
@@ -19,6 +20,7 @@ import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.ReleasedMembers;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.source.SourceWriter;
+import dev.wirecord.processor.source.Suppressions;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.util.ArrayList;
@@ -88,6 +90,7 @@ public final class SchemasProcessor extends AbstractProcessor {
 
     private void write(SchemaPackage schemas) {
         SourceWriter writer = new SourceWriter(processingEnv, SchemasProcessor.class.getName(), reporter);
+        Suppressions suppressions = new Suppressions(processingEnv.getElementUtils());
         List<MessageModel> messages = schemas.models();
         Map<ClassName, ReleasedMembers> members = schemas.members();
         for (MessageModel message : messages) {
@@ -110,10 +113,10 @@ public final class SchemasProcessor extends AbstractProcessor {
                                 .filter(withBuilder::contains)
                                 .toList()
                         : List.of();
-                writer.write(
-                        struct.generatedName("Builder"),
-                        BuilderEmitter.emit(struct, parts, field -> RecordEmitter.type(field, isNullMarked)),
-                        schemas.element());
+                TypeSpec.Builder builder =
+                        BuilderEmitter.emit(struct, parts, field -> RecordEmitter.type(field, isNullMarked));
+                // The records do not exist before the next round, so only the general suppression applies.
+                writer.write(struct.generatedName("Builder"), suppressions.add(builder, List.of()), schemas.element());
             }
         }
     }

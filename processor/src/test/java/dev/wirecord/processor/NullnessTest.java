@@ -150,6 +150,35 @@ class NullnessTest {
         assertNull(parameter(builder, "never").getAnnotation(Nullable.class));
     }
 
+    @Test
+    void theBuilderOfAnImportedRecordSuppressesAllWarnings(@TempDir Path schemas) throws IOException {
+        Files.writeString(schemas.resolve("Stock.json"), """
+                {"type": "data", "name": "Stock", "validVersions": "0", "flexibleVersions": "0+", "fields": []}
+                """);
+
+        Compilation compilation = Compilations.compile(
+                List.of("-Awirecord.schemas=" + schemas),
+                List.of(JavaFileObjects.forSourceString(
+                        "org.example.package-info", "@dev.wirecord.annotation.KafkaSchemas package org.example;")));
+
+        assertThat(compilation)
+                .generatedSourceFile("org.example.StockBuilder")
+                .contentsAsUtf8String()
+                .contains("@SuppressWarnings(\"all\")");
+    }
+
+    @Test
+    void aMarkedEventAlsoNamesTheCheckersThatIgnoreAll() {
+        Compilation compilation = compile(source(
+                "org.example.Order",
+                "@org.jspecify.annotations.NullMarked @KafkaEvent public record Order(java.time.Instant at) {}"));
+
+        assertThat(compilation)
+                .generatedSourceFile("org.example.OrderCodec")
+                .contentsAsUtf8String()
+                .containsMatch("@SuppressWarnings\\(\\{\\s*\"all\",\\s*\"NullAway\",\\s*\"nullness\"");
+    }
+
     private static AnnotatedType parameter(Class<?> builder, String setter) {
         return lastParameter(method(builder, setter));
     }

@@ -16,7 +16,7 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 
-/** Warnings that generated code would give because of the records that it names, and that say nothing new. */
+/** Keeps compilers and static checkers from reporting generated code, which users cannot change. */
 public final class Suppressions {
 
     private final Elements elements;
@@ -31,7 +31,9 @@ public final class Suppressions {
                 .flatMap(Suppressions::classes)
                 .map(name -> elements.getTypeElement(name.canonicalName()))
                 .toList();
-        List<String> warnings = new ArrayList<>();
+        // javac ignores "all", and so do Error Prone 2.18 and some setups of the Checker Framework. They need the names
+        // below.
+        List<String> warnings = new ArrayList<>(List.of("all"));
         if (records.stream().anyMatch(this::isDeprecated)) {
             warnings.add("deprecation");
             warnings.add("removal");
@@ -55,12 +57,9 @@ public final class Suppressions {
             // Nor can they follow the variables of a split method, which are fields.
             warnings.addAll(List.of("NullAway", "nullness"));
         }
-        if (!warnings.isEmpty()) {
-            AnnotationSpec.Builder annotation = AnnotationSpec.builder(SuppressWarnings.class);
-            warnings.forEach(warning -> annotation.addMember("value", "$S", warning));
-            type.addAnnotation(annotation.build());
-        }
-        return type;
+        AnnotationSpec.Builder annotation = AnnotationSpec.builder(SuppressWarnings.class);
+        warnings.forEach(warning -> annotation.addMember("value", "$S", warning));
+        return type.addAnnotation(annotation.build());
     }
 
     private static Stream<ClassName> classes(StructModel struct) {
