@@ -41,13 +41,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Table API</h2>
  *
- * <p>There is no format for Flink SQL. A stream becomes a table with one {@code RAW} column, {@code f0}. Declare that
- * column as {@code DataTypes.of(Order.class)} to get a field for each component.
- *
- * <p>For enums, optionals, tagged fields and decimals, annotate the record with {@code @DataTypeHint(allowRawGlobally =
- * HintFlag.TRUE, defaultDecimalPrecision = 38, defaultDecimalScale = 18)}. Flink rounds each decimal to that scale, and
- * turns one that exceeds the precision into null. Inside a table, values have Flink's own
- * encoding, with Kryo for {@code RAW} fields.
+ * <p>There is no format for Flink SQL. Map each record to a {@code Row}, with enums as text, before you turn a stream into
+ * a table. Flink would store a record or an enum as a {@code RAW} column with Kryo, which writes the ordinal of a constant.
+ * After a constant is inserted, removed or moved, a restored query would then give its state to another constant, without
+ * an error. See "Table API" in the manual's reference/flink.md, also for a job that already has such columns.
  *
  * @param <T> the record
  */
