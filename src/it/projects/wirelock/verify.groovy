@@ -12,4 +12,4 @@ List<String> log = new File(basedir, 'build.log').readLines()
 String source = 'src/broken/java/org/example/tickets/BuyTicketRequest.java'.replace('/', File.separator)
 assert log.any { it.contains(source + ':[17,32] [LockFieldChanged] The range of row was changed from 2+ to') }
 assert log.any { it.contains(source + ':[18,53] [LockFieldChanged] The default of seats was changed from 1 to') }
-assert log.any { it.contains('[LockFieldGone] "Voucher string 1+ tag 0 nullable 1+ default null" was removed, but versions 0-2 are locked') }
+assert log.any { it.contains('[LockFieldGone] voucher was removed, but released programs use it in versions 1-2') }

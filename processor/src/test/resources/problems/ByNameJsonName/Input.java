@@ -14,11 +14,11 @@ class Input {
     }
 
     record Flags(boolean isPaid, @KafkaField(name = "Open") boolean isOpen) {}
-                      // ^ note [ByNameJsonName] isPaid is stored as Paid, but its JSON name is "isPaid", so a copy that uses that name would not match it. If no values are stored yet, write `@KafkaField(name = "IsPaid")` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `@KafkaField(name = "Paid")`.
+                      // ^ note [ByNameJsonName] isPaid is stored as Paid, but its JSON name is "isPaid", so another class that uses the JSON name would not match it. To keep the stored name, write `@KafkaField(name = "Paid")`. To match JSON, write `@KafkaField(name = "IsPaid")`, but only if no values are stored yet, and take the old name out of the wire lock; see "Undo an unreleased edit" in the manual's lock.md.
 
     static class Customer {
         public String mail;
-                   // ^ note [ByNameJsonName] mail is stored as Mail, but its JSON name is "e_mail", so a copy that uses that name would not match it. If no values are stored yet, write `@KafkaField(name = "EMail")` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `@KafkaField(name = "Mail")`.
+                   // ^ note [ByNameJsonName] mail is stored as Mail, but its JSON name is "e_mail", so another class that uses the JSON name would not match it. To keep the stored name, write `@KafkaField(name = "Mail")`. To match JSON, write `@KafkaField(name = "EMail")`, but only if no values are stored yet, and take the old name out of the wire lock; see "Undo an unreleased edit" in the manual's lock.md.
         boolean isActive;
 
         @JsonSetter("e_mail")
@@ -34,14 +34,14 @@ class Input {
     sealed interface Payment {
         @JsonTypeName("card")
         record CardPayment() implements Payment {}
-     // ^ note [ByNameJsonName] CardPayment is stored as CardPayment, but its JSON name is "card", so a copy that uses that name would not match it. If no values are stored yet, write `@KafkaStruct(name = "Card")` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `@KafkaStruct(name = "CardPayment")`.
+     // ^ note [ByNameJsonName] CardPayment is stored as CardPayment, but its JSON name is "card", so another class that uses the JSON name would not match it. To keep the stored name, write `@KafkaStruct(name = "CardPayment")`. To match JSON, write `@KafkaStruct(name = "Card")`, but only if no values are stored yet, and take the old name out of the wire lock; see "Undo an unreleased edit" in the manual's lock.md.
 
         @JsonTypeName("gift-card")
         record GiftCard() implements Payment {}
     }
 
     enum Status { @JsonProperty("in-progress") OPEN, @JsonProperty("done") @KafkaName("DONE") DONE }
-               // ^ note [ByNameJsonName] OPEN is stored as OPEN, but its JSON name is "in-progress", so a copy that uses that name would not match it. If no values are stored yet, write `@KafkaName("in_progress")` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `@KafkaName("OPEN")`.
+               // ^ note [ByNameJsonName] OPEN is stored as OPEN, but its JSON name is "in-progress", so another class that uses the JSON name would not match it. To keep the stored name, write `@KafkaName("OPEN")`. To match JSON, write `@KafkaName("in_progress")`, but only if no values are stored yet, and take the old name out of the wire lock; see "Undo an unreleased edit" in the manual's lock.md.
 
     @KafkaEvent(byName = true)
     @SuppressWarnings("wirecord") // There is no wire lock.

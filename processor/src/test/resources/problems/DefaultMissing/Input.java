@@ -13,11 +13,11 @@ class Input {
             @KafkaField(versions = "1+") Line line,
             //                     ^ [DefaultMissing] line can be absent in some versions of Input.Order, but has no default: Status has no constant with code 0. Declare it as Optional<Input.Line> or, if the field was released, keep it in all versions.
             @KafkaField(versions = "1+", defaultValue = "PAYED") Status misspelled,
-            //                                          ^ [DefaultUnreadable] "PAYED" is not a valid default for misspelled: the constants with a code are PAID. Restore the released default, or for a new field correct or remove `defaultValue`.
+            //                                          ^ [DefaultUnreadable] "PAYED" is not a valid default for misspelled: the constants with a code are PAID. For a new field, correct or remove `defaultValue`. If the field is already released, undo your edit instead.
             @KafkaField(defaultValue = "30s") java.time.Duration timeout,
-            //                         ^ [DefaultUnreadable] "30s" is not a valid default for timeout: expected a number of milliseconds, or ISO-8601 text such as "PT30S". Restore the released default, or for a new field correct or remove `defaultValue`.
+            //                         ^ [DefaultUnreadable] "30s" is not a valid default for timeout: expected a number of milliseconds, or ISO-8601 text such as "PT30S". For a new field, correct or remove `defaultValue`. If the field is already released, undo your edit instead.
             @KafkaField(defaultValue = "9.99") java.math.BigDecimal total) {}
-            //                         ^ [DefaultUnreadable] "9.99" is not a valid default for total: a BigDecimal is a struct, whose default is "0" or "null". Restore the released default, or for a new field correct or remove `defaultValue`.
+            //                         ^ [DefaultUnreadable] "9.99" is not a valid default for total: a BigDecimal is a struct, whose default is "0" or "null". For a new field, correct or remove `defaultValue`. If the field is already released, undo your edit instead.
 
     record Line(Status status) {}
 

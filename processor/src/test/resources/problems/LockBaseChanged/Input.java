@@ -6,5 +6,5 @@ class Input {
 
     @KafkaEvent(byName = true)
     record Order() {}
- // ^ [LockBaseChanged] org.example.Input.Order has "Note string 1+ tag 64020 nullable 1+ default null" in the base lock, but the wire lock now has no such tag, probably after a revert or a merge. Restore the lock with `git checkout <base commit> -- wire.lock` in its directory, and run a clean build. The lock then remembers what was deployed, or shows how to make the edit.
+ // ^ [LockBaseChanged] The lock of the base commit has the field Note in org.example.Input.Order, but your wire.lock has lost it, probably after a revert or a merge. Stored values could then be lost or misread. Run `git checkout <base commit> -- wire.lock` in its directory, and then a clean build, which keeps what was released or shows how to make your edit.
 }

@@ -6,5 +6,5 @@ class Input {
 
     @KafkaEvent(byName = true)
     record Order() {}
- // ^ [LockBaseRemoved] org.example.Input.Order.Note was removed, so stored values are now read without it. If it was moved or has a new type, keep it, and derive the new field from it. If it is deliberate, add a new line to wire.overrides: `org.example.Input.Order.Note: <reason>`.
+ // ^ [LockBaseRemoved] org.example.Input.Order.Note was removed, so its stored values are no longer read. If another field replaces it, restore it and keep both; see "Move or widen a field" in the manual's events.md. If the change is deliberate, add a new line to wire.overrides: `org.example.Input.Order.Note: <reason>`.
 }

@@ -6,5 +6,5 @@ class Input {
 
     @KafkaEvent(byName = true)
     record Order(int count) {}
- // ^ [LockByName] Order is locked without `byName = true`, and the two formats cannot read each other's values. Restore the attribute, and declare another event for a new topic. Or, if it was never released, delete the block of org.example.Input.Order in the wire lock.
+ // ^ [LockByName] Order is locked without `byName = true`, and the two formats cannot read each other's values. Restore the attribute, and declare another event for a new topic. If org.example.Input.Order itself was never released, you can delete its block from wire.lock, but values that are already stored may then be misread; see "Undo an unreleased edit" in the manual's lock.md.
 }

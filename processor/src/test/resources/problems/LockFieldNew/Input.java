@@ -10,9 +10,9 @@ class Input {
     record QuotaRequest(
             int size,
             int anywhere,
-            //  ^ [LockFieldNew] anywhere is new, but versions 0-4 are locked without it. Write `@KafkaField(versions = "3+", tag = 1) int anywhere`, which released programs skip. If they must not ignore it, write `@KafkaField(versions = "5+") int anywhere` instead. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or delete the block to start again.
+            //  ^ [LockFieldNew] anywhere is new, but released programs use versions 0-4 without it. Write `@KafkaField(versions = "3+", tag = 1) int anywhere`, which released programs skip. If they must not ignore it, write `@KafkaField(versions = "5+") int anywhere` instead. If org.example.Input.QuotaRequest itself was never released, you can delete its block from wire.lock, but the messages of earlier builds may then be misread; see "Undo an unreleased edit" in the manual's lock.md.
             @KafkaField(versions = "4+") int tooEarly,
-            //                     ^ [LockFieldNew] tooEarly is new, but versions 0-4 are locked without it. Write `@KafkaField(versions = "4+", tag = 2) int tooEarly`, which released programs skip. If they must not ignore it, write `@KafkaField(versions = "5+") int tooEarly` instead. If it was never released, restore the block of org.example.Input.QuotaRequest in the wire lock from the last release, or unlock versions 4 with `versions 0-3` in that block.
+            //                     ^ [LockFieldNew] tooEarly is new, but released programs use version 4 without it. Write `@KafkaField(versions = "4+", tag = 2) int tooEarly`, which released programs skip. If they must not ignore it, write `@KafkaField(versions = "5+") int tooEarly` instead. If version 4 of org.example.Input.QuotaRequest was never released, you can write `versions 0-3` in its block of wire.lock, but the messages of earlier builds may then be misread; see "Undo an unreleased edit" in the manual's lock.md.
             @KafkaField(versions = "5+") int inTime,
             @KafkaField(versions = "3+", tag = 0) int tagged) {}
 }

@@ -6,5 +6,5 @@ class Input {
 
     @KafkaEvent(byName = true)
     record Order(String comment, dev.wirecord.type.TaggedFields unknown) {}
-    //                  ^ [LockFieldRenamed] comment is new, and Note of the same type was removed. If it was renamed, write `@KafkaField(name = "Note") String comment`, which keeps the stored values. Otherwise retire the old field, or remove it in a build of its own. If this corrects a copy of another service's event, name the original with `copyOf` instead. If it was never released, restore the block of org.example.Input.Order in the wire lock from the last release, or delete the block to start again.
+    //                  ^ [LockFieldRenamed] note was removed and comment was added with the same type, which looks like a rename. If it is one, write `@KafkaField(name = "Note") String comment`, which keeps the stored values. Otherwise move note into a nested @KafkaRetired record, or remove it in one build and add comment in the next. If org.example.Input.Order itself was never released, you can delete its block from wire.lock, but values that are already stored may then be misread; see "Undo an unreleased edit" in the manual's lock.md. If this corrects a copy of another service's event, name the original with `copyOf` instead.
 }

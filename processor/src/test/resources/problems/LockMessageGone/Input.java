@@ -7,5 +7,5 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(int size) {}
- // ^ [LockMessageGone] org.example.Gone is locked, but no @KafkaMessage or @KafkaEvent record has that name. Restore the record and its annotation, or edit its block in wire.lock: rename it if the record was renamed, move it to the wire lock of the module that now has the record, or delete it to retire the message. The type header of stored records has the old name, so a renamed event needs `name = "Gone"` in its annotation, unless it sets a name already.
+ // ^ [LockMessageGone] org.example.Gone is locked in wire.lock, but no @KafkaMessage or @KafkaEvent has that name. If you renamed it, rename its block in that file too. A renamed event also needs `name = "Gone"` in its annotation, unless it already sets a name, because stored type headers have the old one. If you moved it to another module, move its block to the lock of that module. If you deleted it on purpose, delete its block. Otherwise restore it with its annotation.
 }

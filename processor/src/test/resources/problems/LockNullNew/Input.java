@@ -12,7 +12,7 @@ class Input {
     @KafkaEvent
     record Order(
             @KafkaField(tag = 0) List<String> labels,
-                                           // ^ note [LockNullNew] labels is new, so it is null in all values without it, and Order has its own canonical constructor. If null is rejected, those values are unreadable; if it is replaced, they change their bytes when they are rewritten. In either case, revert the wire lock and write `@KafkaField(tag = 0, nullable = "none") List<String> labels`, which is empty instead.
+                                           // ^ note [LockNullNew] labels is new, so it is null in every old value, and Order has its own canonical constructor. If Order rejects null, those values are unreadable; if it substitutes a value, writing them again changes their bytes. To avoid null, undo this build's change to wire.lock and write `@KafkaField(tag = 0, nullable = "none") List<String> labels`, which is empty instead.
             TaggedFields unknown) {
         Order {
             labels = List.copyOf(labels);
@@ -22,7 +22,7 @@ class Input {
     @KafkaEvent
     record Refund(
             @KafkaField(tag = 0) @NonNull UUID order,
-                                            // ^ note [LockNullNew] order is new, so it is null in all values without it, and it is annotated as non-null. If null is rejected, those values are unreadable; if it is replaced, they change their bytes when they are rewritten. In either case, declare it as an Optional.
+                                            // ^ note [LockNullNew] order is new, so it is null in every old value, and it is annotated as non-null. If Refund rejects null, those values are unreadable; if it substitutes a value, writing them again changes their bytes. To avoid null, declare it as an Optional.
             @KafkaField(tag = 1) String reason,
             TaggedFields unknown) {}
 }

@@ -12,5 +12,5 @@ class Input {
     record Line(
             long sku,
             @KafkaField(tag = 0) int size) {}
-            //                       ^ [LockSetElement] size is new in the elements of the set lines, but readers of the locked versions 0-1 do not see it, and would reject elements that differ only in it as duplicates. Write `@KafkaField(versions = "2+", tag = 0) int size`, and raise org.example.Input.Order to `versions = "0-2"`. If it was never released, restore the block of org.example.Input.Order in the wire lock from the last release, or delete the block to start again.
+            //                       ^ [LockSetElement] size is new in the elements of the set lines, but readers of the locked versions 0-1 do not see it, and would reject elements that differ only in it as duplicates. Write `@KafkaField(versions = "2+", tag = 0) int size`, with `versions = "0-2"` on Order. If org.example.Input.Order itself was never released, you can delete its block from wire.lock, but values that are already stored may then be misread; see "Undo an unreleased edit" in the manual's lock.md.
 }

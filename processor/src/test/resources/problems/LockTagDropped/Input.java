@@ -10,5 +10,5 @@ class Input {
             int count,
             @KafkaField(tag = 0)
             String note) {}
-            //     ^ note [LockTagDropped] note is a new tag, but Order was locked without TaggedFields, so released programs that rewrite values drop it. If there are such programs, upgrade them before you set it, and add `TaggedFields unknown` to Order, which keeps its bytes.
+            //     ^ note [LockTagDropped] note is a new tagged field, but released programs have no TaggedFields in Order, so they drop it when they read a value and write it again. Upgrade such programs before you set it. Also add `TaggedFields unknown` to Order, so that this release keeps the fields of later ones.
 }

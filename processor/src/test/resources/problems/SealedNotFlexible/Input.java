@@ -8,17 +8,17 @@ class Input {
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
     record Order(
             Payment payment) {}
-            //      ^ [SealedNotFlexible] Payment is encoded with tagged fields, but payment has it in version 0 of Input.Order, which is not flexible. Add the field as an Optional with `versions = "2+"`, and write `versions = "0-2"` on Input.Order; or, if version 0 is not released yet, write `flexible = "0+"` there.
+            //      ^ [SealedNotFlexible] payment has the sealed type Payment, which needs tagged fields, but version 0 of Input.Order is not flexible and so has none. If version 0 was never released, write `flexible = "0+"` on Input.Order. Otherwise add the field as an Optional with `versions = "2+"`, and write `versions = "0-2"` on Input.Order.
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1")
     record Classic(
             Map<String, Payment> payments) {}
-            //                   ^ [SealedNotFlexible] Payment is encoded with tagged fields, but payments has it in version 0 of Input.Classic, which is not flexible. Add the field as an Optional with `versions = "2+"`, and write `versions = "0-2", flexible = "2+"` on Input.Classic; or, if version 0 is not released yet, write `flexible = "0+"` there.
+            //                   ^ [SealedNotFlexible] payments has the sealed type Payment, which needs tagged fields, but version 0 of Input.Classic is not flexible and so has none. If version 0 was never released, write `flexible = "0+"` on Input.Classic. Otherwise add the field as an Optional with `versions = "2+"`, and write `versions = "0-2", flexible = "2+"` on Input.Classic.
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
     record Early(
             @KafkaField(versions = "0") Optional<Payment> payment) {}
-            //                     ^ [SealedNotFlexible] Payment is encoded with tagged fields, but payment has it in version 0 of Input.Early, which is not flexible. Add the field with `versions = "2+"`, and write `versions = "0-2"` on Input.Early; or, if version 0 is not released yet, write `flexible = "0+"` there.
+            //                     ^ [SealedNotFlexible] payment has the sealed type Payment, which needs tagged fields, but version 0 of Input.Early is not flexible and so has none. If version 0 was never released, write `flexible = "0+"` on Input.Early. Otherwise add the field with `versions = "2+"`, and write `versions = "0-2"` on Input.Early.
 
     sealed interface Payment {}
 

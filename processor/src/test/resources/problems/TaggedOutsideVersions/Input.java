@@ -9,7 +9,7 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "1+")
     record QuotaRequest(
             @KafkaField(versions = "3+", tagged = "2+", tag = 0) String rackId,
-            //                                    ^ [TaggedOutsideVersions] `tagged` must be within the field's versions, 3+, but was "2+". Restore the released attributes, or for a new field write `versions = "3+"` and `tagged = "3+"`.
+            //                                    ^ [TaggedOutsideVersions] `tagged` must be within the field's versions, 3+, but was "2+". For a new field, write `versions = "3+"` and `tagged = "3+"`. If the field is already released, undo your edit instead.
             @KafkaField(versions = "3+", tagged = "none", tag = 1) String hostName) {}
-            //                                    ^ [TaggedOutsideVersions] `tagged` must be within the field's versions, 3+, but was "none". Restore the released attributes, or for a new field write `versions = "3+"` and `tagged = "3+"`.
+            //                                    ^ [TaggedOutsideVersions] `tagged` must be within the field's versions, 3+, but was "none". For a new field, write `versions = "3+"` and `tagged = "3+"`. If the field is already released, undo your edit instead.
 }

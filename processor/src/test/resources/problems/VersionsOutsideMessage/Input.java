@@ -9,11 +9,11 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
     record QuotaRequest(
             @KafkaField(versions = "5+") int timeoutMs,
-            //                     ^ warning [VersionsOutsideMessage] This field is never encoded, because it has versions 5+, but Input.QuotaRequest has only 0-4. Raise Input.QuotaRequest to "0-5". Start earlier only in an unreleased version.
+            //                     ^ warning [VersionsOutsideMessage] This field has versions 5+, but Input.QuotaRequest has only 0-4, so the field is never encoded. Write `versions = "0-5"` on Input.QuotaRequest. Let the field start earlier only if that version was never released.
             @KafkaField(tagged = "6+", tag = 0) int throttleMs,
-            //                   ^ warning [VersionsOutsideMessage] This field is never encoded, because it has versions 6+, but Input.QuotaRequest has only 0-4. Raise Input.QuotaRequest to "0-6". Start earlier only in an unreleased version.
+            //                   ^ warning [VersionsOutsideMessage] This field has versions 6+, but Input.QuotaRequest has only 0-4, so the field is never encoded. Write `versions = "0-6"` on Input.QuotaRequest. Let the field start earlier only if that version was never released.
             Entry entry) {}
 
     record Entry(@KafkaField(versions = "7", ignorable = true) String name) {}
-    //                                  ^ warning [VersionsOutsideMessage] This field is never encoded, because it has versions 7, but Input.QuotaRequest has only 0-4. Raise Input.QuotaRequest to "0-7". Start earlier only in an unreleased version.
+    //                                  ^ warning [VersionsOutsideMessage] This field has versions 7, but Input.QuotaRequest has only 0-4, so the field is never encoded. Write `versions = "0-7"` on Input.QuotaRequest. Let the field start earlier only if that version was never released.
 }

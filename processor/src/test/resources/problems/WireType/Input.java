@@ -12,16 +12,16 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(
             @KafkaField(type = WireType.UINT16) short port,
-            //                         ^ [WireType] `type = UINT16` cannot encode a short. Restore the released type, or for a new field use int, int[] or List<Integer>.
+            //                         ^ [WireType] `type = UINT16` cannot encode a short. For a new field, use int, int[] or List<Integer>. If the field is already released, undo your edit instead.
             @KafkaField(type = WireType.UINT32) List<Integer> sizes,
-            //                         ^ [WireType] `type = UINT32` cannot encode a List<Integer>. Restore the released type, or for a new field use long, long[] or List<Long>.
+            //                         ^ [WireType] `type = UINT32` cannot encode a List<Integer>. For a new field, use long, long[] or List<Long>. If the field is already released, undo your edit instead.
             @KafkaField(type = WireType.INT8) List<Byte> flags,
-            //                         ^ [WireType] `type = INT8` cannot encode a List<Byte>. Restore the released type, or for a new field use byte[].
+            //                         ^ [WireType] `type = INT8` cannot encode a List<Byte>. For a new field, use byte[]. If the field is already released, undo your edit instead.
             @KafkaField(type = WireType.RECORDS) String batches,
-            //                         ^ [WireType] `type = RECORDS` cannot encode a String. Restore the released type, or for a new field use Records, ByteBuffer or byte[].
+            //                         ^ [WireType] `type = RECORDS` cannot encode a String. For a new field, use Records, ByteBuffer or byte[]. If the field is already released, undo your edit instead.
             @KafkaField(type = WireType.RECORDS) Records allowed,
             @KafkaField(type = WireType.UINT32) Entry entry) {}
-            //                         ^ [WireType] `type = UINT32` cannot encode an Input.Entry. Restore the released type, or for a new field use long, long[] or List<Long>.
+            //                         ^ [WireType] `type = UINT32` cannot encode an Input.Entry. For a new field, use long, long[] or List<Long>. If the field is already released, undo your edit instead.
 
     record Entry(int id) {}
 }

@@ -103,11 +103,11 @@ final class ConversionCheck implements MessageCheck {
         }
         Versions all = Ranges.read(message.versions()).orElseThrow();
         int next = all.highest() + 1;
-        String advice = "Add the field " + (whyNoDefault(field).isPresent() ? "as an Optional " : "")
+        String advice = "If version " + versions.lowest() + " was never released, write `flexible = \""
+                + versions.lowest() + "+\"` on " + message.label() + ". Otherwise add the field "
+                + (whyNoDefault(field).isPresent() ? "as an Optional " : "")
                 + "with `versions = \"" + next + "+\"`, and write `versions = \"" + all.lowest() + "-" + next + "\""
-                + (flexible.isNone() ? ", flexible = \"" + next + "+\"" : "") + "` on " + message.label()
-                + "; or, if version "
-                + versions.lowest() + " is not released yet, write `flexible = \"" + versions.lowest() + "+\"` there";
+                + (flexible.isNone() ? ", flexible = \"" + next + "+\"" : "") + "` on " + message.label();
         diagnostics.report(
                 field.versions().anchor(),
                 TypeProblem.SEALED_NOT_FLEXIBLE,

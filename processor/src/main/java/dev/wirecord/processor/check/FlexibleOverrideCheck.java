@@ -46,7 +46,7 @@ final class FlexibleOverrideCheck implements MessageCheck {
                         message,
                         isMisplaced
                                 ? "Remove `flexible` here. " + TagAdvice.becomeFlexible(declaration, written)
-                                : "Restore the released attributes, or for a new field write \""
-                                        + message.intersect(own) + "\""));
+                                : "For a new field, write \"" + message.intersect(own) + "\". "
+                                        + TagAdvice.UNDO_IF_RELEASED));
     }
 }

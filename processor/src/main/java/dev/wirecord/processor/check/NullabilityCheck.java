@@ -6,6 +6,7 @@ import dev.wirecord.processor.declaration.Nullness;
 import dev.wirecord.processor.declaration.Ranges;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Diagnostics;
+import dev.wirecord.processor.diagnostic.ManualSection;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.schema.Versions;
@@ -63,7 +64,14 @@ final class NullabilityCheck implements MessageCheck {
                     : Ranges.read(field.tagged()).orElse(Versions.NONE);
             if (nullable.intersects(tagged) && !nullable.contains(tagged)) {
                 Versions widened = Versions.from(Math.min(nullable.lowest(), tagged.lowest()));
-                diagnostics.report(field.nullable().anchor(), Problem.TAGGED_NULLABILITY, field.component(), widened);
+                int change = nullable.lowest() > tagged.lowest() ? nullable.lowest() : nullable.highest() + 1;
+                diagnostics.report(
+                        field.nullable().anchor(),
+                        Problem.TAGGED_NULLABILITY,
+                        field.component(),
+                        widened,
+                        Versions.from(change),
+                        ManualSection.SECOND_FIELD.see());
             }
         }
     }

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Fixes for tagged fields that preserve the wire format of released versions. */
 final class TagAdvice {
 
+    static final String UNDO_IF_RELEASED = "If the field is already released, undo your edit instead";
+
     private TagAdvice() {}
 
     /** Explains how to fill a gap, which is a deleted field or one that was never declared. */

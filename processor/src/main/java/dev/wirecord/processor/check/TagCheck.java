@@ -158,14 +158,18 @@ final class TagCheck implements MessageCheck {
             diagnostics.report(
                     anchor,
                     Problem.TAG_BEFORE_FLEXIBLE,
-                    "but " + message.label() + " has none",
+                    field.component(),
+                    tagged.lowest(),
+                    message.label() + " has no flexible version",
                     TagAdvice.addFlexibleVersion(field, message));
         } else if (!tagged.isNone() && tagged.lowest() < flexible.lowest()) {
-            String start = field.tagged().value() == null ? "versions start" : "`tagged` starts";
-            String fact = "which start at " + flexible.lowest() + " in " + message.label() + ", but " + start + " at "
-                    + tagged.lowest();
             diagnostics.report(
-                    anchor, Problem.TAG_BEFORE_FLEXIBLE, fact, TagAdvice.startLater(field, message, flexible));
+                    anchor,
+                    Problem.TAG_BEFORE_FLEXIBLE,
+                    field.component(),
+                    tagged.lowest(),
+                    message.label() + " is flexible only from version " + flexible.lowest(),
+                    TagAdvice.startLater(field, message, flexible));
         } else if (tagged.isNone() || versions.isNone() || tagged.lowest() < versions.lowest()) {
             diagnostics.report(
                     anchor,
@@ -191,10 +195,13 @@ final class TagCheck implements MessageCheck {
     /** What is tagged must be flexible, and a string or bytes field may say that it is not. */
     private static void checkOverride(FieldDeclaration field, Versions tagged, Diagnostics diagnostics) {
         Ranges.read(field.flexible()).filter(own -> !own.contains(tagged)).ifPresent(own -> {
-            String fact = "but this field has `flexible = \"" + own + "\"`";
-            String advice = "Restore the released attributes, or write `flexible = \"" + tagged
-                    + "\"` if that changes no released version";
-            diagnostics.report(field.flexible().anchor(), Problem.TAG_BEFORE_FLEXIBLE, fact, advice);
+            diagnostics.report(
+                    field.flexible().anchor(),
+                    Problem.TAG_BEFORE_FLEXIBLE,
+                    field.component(),
+                    tagged.lowest(),
+                    "it has `flexible = \"" + own + "\"`",
+                    "For a new field, write `flexible = \"" + tagged + "\"`. " + TagAdvice.UNDO_IF_RELEASED);
         });
     }
 }

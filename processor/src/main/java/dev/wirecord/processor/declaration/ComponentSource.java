@@ -48,6 +48,11 @@ public final class ComponentSource {
         return name;
     }
 
+    /** Returns the type without its annotations. */
+    public String type() {
+        return type.replaceAll(" ?@\\w+ ", "");
+    }
+
     public boolean has(String attribute) {
         return attributes.containsKey(attribute);
     }
@@ -76,7 +81,7 @@ public final class ComponentSource {
 
     /** Returns a copy whose type is an {@code Optional} of this one, which must not be a primitive. */
     public ComponentSource asOptional() {
-        return new ComponentSource(attributes, "Optional<" + type.replaceAll(" ?@\\w+ ", "") + ">", name);
+        return new ComponentSource(attributes, "Optional<" + type() + ">", name);
     }
 
     /** Returns a field that is declared as a primitive with its box instead, and without a default. */

@@ -4,6 +4,7 @@ import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaName;
 import dev.wirecord.annotation.KafkaStruct;
+import dev.wirecord.processor.diagnostic.ManualSection;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.diagnostic.TypeProblem;
 import java.util.List;
@@ -106,6 +107,7 @@ final class StoredNameNotes {
                 stored,
                 json,
                 annotation.formatted(advised),
-                annotation.formatted(stored));
+                annotation.formatted(stored),
+                ManualSection.UNDO_EDIT.see());
     }
 }

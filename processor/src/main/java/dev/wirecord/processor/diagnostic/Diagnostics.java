@@ -3,6 +3,7 @@ package dev.wirecord.processor.diagnostic;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import javax.tools.Diagnostic.Kind;
 
@@ -64,9 +65,16 @@ public final class Diagnostics {
         other.found.stream().filter(one -> one.kind() == Kind.ERROR).forEach(found::add);
     }
 
-    /** Returns whether everything that another collection has was reported here too. */
+    /** Returns whether every problem of another collection was reported here too, if only with other advice. */
     public boolean containsAll(Diagnostics other) {
-        return found.containsAll(other.found);
+        return withoutAdvice().containsAll(other.withoutAdvice());
+    }
+
+    /** Returns the problems with only their first sentence, which says what is wrong. */
+    private List<Found> withoutAdvice() {
+        return found.stream()
+                .map(one -> new Found(one.anchor(), one.kind(), one.text().split("\\. ", 2)[0], one.isEssential()))
+                .toList();
     }
 
     /** Whether no error was reported. */

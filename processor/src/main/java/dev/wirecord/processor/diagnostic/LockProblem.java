@@ -6,13 +6,13 @@ import javax.tools.Diagnostic.Kind;
 public enum LockProblem implements ProblemType {
     LOCK_MESSAGE_CHANGED("The %s of this message is locked as %s, but is now %s. Restore it; %s. %s."),
     LOCK_ANNOTATION_CHANGED(
-            "This record is locked as a %s, and %s gives it other bytes: an event is flexible, starts at version 1, and has nullable references and exact times. Restore %1$s, and declare a new record for the new format. Or, if it was never released, delete the block of %3$s in the wire lock."),
+            "This record is locked as a %s, and %s gives it other bytes: an event is flexible, starts at version 1, and has nullable references and exact times. Restore %1$s, and declare a new record for the new format. %3$s."),
     LOCK_BECAME_SEALED(
-            "%s is locked as a single event, and a sealed interface has other bytes, so neither could read the other's values. Restore it, and declare the sealed interface under another name, for a new topic. Or, if it was never released, delete the block of %s in the wire lock."),
+            "%s is locked as a single event, and a sealed interface has other bytes, so neither could read the other's values. Restore it, and declare the sealed interface under another name, for a new topic. %s."),
     LOCK_BY_NAME(
-            "%s is locked %s `byName = true`, and the two formats cannot read each other's values. Restore the attribute, and declare another event for a new topic. Or, if it was never released, delete the block of %s in the wire lock."),
+            "%s is locked %s `byName = true`, and the two formats cannot read each other's values. Restore the attribute, and declare another event for a new topic. %s."),
     LOCK_FIELD_RENAMED(
-            "%s is new, and %s of the same type was removed. If it was renamed, write %s, which keeps the stored values. Otherwise retire the old field, or remove it in a build of its own. %s."),
+            "%2$s was removed and %1$s was added with the same type, which looks like a rename. If it is one, write %3$s, which keeps the stored values. Otherwise move %2$s into a nested @KafkaRetired record, or remove it in one build and add %1$s in the next. %4$s."),
     LOCK_NAME_REUSED(
             "%s would read the stored values of the removed field \"%s\", but its name, type or versions differ. Give it a new name, without an explicit tag. %s."),
     LOCK_CASE_RENAMED(
@@ -20,25 +20,26 @@ public enum LockProblem implements ProblemType {
     LOCK_VERSIONS_REMOVED(
             "Versions %s are locked, but the message declares %s. Restore them or, %s, write `versions %s` after %s in the wire lock."),
     LOCK_MESSAGE_GONE(
-            "%s is locked, but no @KafkaMessage or @KafkaEvent record has that name. Restore the record and its annotation, or edit its block in %s: rename it if the record was renamed, move it to the wire lock of the module that now has the record, or delete it to retire the message. The type header of stored records has the old name, so a renamed event needs `name = \"%s\"` in its annotation, unless it sets a name already."),
-    LOCK_FIELD_GONE("\"%s\" was removed, but %s locked. %s. %s."),
-    LOCK_FIELD_NEW("%s is new, but %s locked without it. %s. %s."),
+            "%s is locked in %s, but no @KafkaMessage or @KafkaEvent has that name. If you renamed it, rename its block in that file too. A renamed event also needs `name = \"%s\"` in its annotation, unless it already sets a name, because stored type headers have the old one. If you moved it to another module, move its block to the lock of that module. If you deleted it on purpose, delete its block. Otherwise restore it with its annotation."),
+    LOCK_FIELD_GONE("%s was removed, but released programs use it in %s. %s. %s."),
+    LOCK_FIELD_NEW("%s is new, but released programs use %s without it. %s. %s."),
     LOCK_FIELD_MOVED(
             "%s was moved, but %s locked. Move it back %s; only tagged fields and fields of new versions can have any position. %s."),
     LOCK_NAME_ORDER(
             "%s has another position, because the fields of a class are encoded in the order of their names, but %s locked. Keep the record that %s was, and declare the class as a new event. %s."),
-    LOCK_FIELD_CHANGED("The %1$s of %2$s was changed from %3$s to %5$s, but %4$s locked. Restore it; %6$s. %7$s."),
+    LOCK_FIELD_CHANGED(
+            "The %1$s of %2$s was changed from %3$s to %5$s, but released programs use the old %1$s in %4$s. %6$s. %7$s."),
     LOCK_CODE_CHANGED("%s in %s is locked with code %s, but has code %s. Write `@KafkaCode(%3$s)` on it. %5$s."),
     LOCK_CODE_REMOVED(
             "Code %s (%s) of %s is locked, but was removed. Restore it with `@KafkaCode(%1$s)`, because peers and stored data may still use it%4$s. %5$s."),
     LOCK_CODE_RESERVED(
             "%s has code %s, which %s reserves for the removed constant %s, whose stored values it would read. Give it code %s. %s."),
     LOCK_CODE_NEW(
-            "Code %s (%s) of %s is new, but %s. %s. Or, if all readers will be upgraded before the code is written, add the line `%1$s = %2$s` to the codes of %6$s in the wire lock. %7$s."),
+            "%s is new in %s, but %s. Upgrade all readers before you write it, and add the line `%s = %1$s` under %s in wire.lock. %s."),
     LOCK_NAME_REMOVED(
             "Constant %s of %s is locked, but was renamed or removed. If it was renamed, write `@KafkaName(\"%1$s\")` on it; otherwise restore it, because peers and stored data have its name%3$s. %4$s."),
     LOCK_NAME_NEW(
-            "Constant %s of %s is new, but %s. To add it, add the line `\"%1$s\"` to the names of %5$s in the wire lock, and upgrade all readers before it is written. Otherwise the field must keep its constants. %4$s. %6$s."),
+            "%s is new in %s, but %s. Upgrade all readers before you write it, and add the line `\"%1$s\"` under %s in wire.lock. %s."),
     LOCK_SET_ELEMENT(
             "%s is new in the elements of the set %s, but readers of the locked versions %s do not see it, and would reject elements that differ only in it as duplicates. %s. %s."),
     LOCK_TAG_LAYOUT(
@@ -48,11 +49,11 @@ public enum LockProblem implements ProblemType {
     LOCK_RETIRED_DEFAULT(
             "%s is retired, so it is written as its default, but released programs reject that value for \"%s\". Give it a `defaultValue` that they accept, or move it back. %s."),
     LOCK_JAVA_TYPE(
-            "The %s of %s is locked as %s, but is now %s, and %s. Restore it; %s. Or, if stored data and released programs are not affected, change the line of %s in the wire lock to `%s`. %s."),
+            "The %s of %s is locked as %s, but is now %s, and %s. %s. If no stored value and no released program is affected, you can instead change the line of %s in wire.lock to `%s`%s."),
     LOCK_BASE_CHANGED(
-            "%s has %s in the base lock, but the wire lock now has %s, probably after a revert or a merge.%s Restore the lock with `git checkout <base commit> -- %s` in its directory, and run a clean build. The lock then remembers what was deployed, or shows how to make the edit."),
+            "The lock of the base commit has %2$s in %1$s, but your %5$s %3$s, probably after a revert or a merge. Stored values could then be lost or misread.%4$s Run `git checkout <base commit> -- %5$s` in its directory, and then a clean build, which keeps what was released or shows how to make your edit."),
     LOCK_BASE_REMOVED(
-            "%s was removed, so stored values are now read without it. If it was moved or has a new type, keep it, and derive the new field from it."),
+            "%s was removed, so its stored values are no longer read. If another field replaces it, restore it and keep both; %s."),
     LOCK_BASE_JAVA_TYPE(
             "%s is \"%s\" in the base lock, but is now \"%s\", and another adapter, collection or precision can change stored values. Restore its Java type and its line in the wire lock."),
     LOCK_BASE_UNLOCKED(
@@ -63,10 +64,10 @@ public enum LockProblem implements ProblemType {
             "%s is checked against its original, so the wire lock accepts the change of %s. Values that this copy itself has written with the earlier declaration may be unreadable."),
     LOCK_RENAMED(
             Kind.NOTE,
-            "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, revert the wire lock and %s."),
+            "%s %s is now %s, and reads what was stored under the old name. If it is a replacement and not a rename, undo this build's change to wire.lock and %s."),
     LOCK_FIELD_REMOVED(
             Kind.NOTE,
-            "%s was removed from %s, so stored values are now read without it, also if it was moved to another record or field. Released programs read it as missing from new values, and its name stays reserved for its type. If it was renamed or moved, restore it. Do the same if the event is a key: new keys would have other bytes, and would miss their partition and their state in Kafka Streams or Flink."),
+            "%s was removed from %s, so its stored values are no longer read, and released programs find it missing in new values. Restore it if you meant to rename or move it, or if the event is a Kafka key, whose bytes must not change."),
     LOCK_FIELD_RESTORED(
             Kind.NOTE,
             "%s has the name of a removed field, and reads the values that were stored in it. If it means something else, give it a new name."),
@@ -75,7 +76,7 @@ public enum LockProblem implements ProblemType {
             "%s takes back its retired %s, and reads the values that were stored before it was retired. Releases that have it retired still drop it."),
     LOCK_TAG_DROPPED(
             Kind.NOTE,
-            "%s is a new tag, but %s was locked without TaggedFields, so released programs that rewrite values drop it. If there are such programs, upgrade them before you set it%s."),
+            "%s is a new tagged field, but released programs have no TaggedFields in %s, so they drop it when they read a value and write it again. Upgrade such programs before you set it%s."),
     LOCK_ENUM_CLOSED(
             Kind.NOTE,
             "%s has a new constant, but %s not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it%s."),
@@ -88,16 +89,16 @@ public enum LockProblem implements ProblemType {
     LOCK_MEANING(Kind.NOTE, "%s %s. %s."),
     LOCK_DEFAULT_NOT_NULL(
             Kind.NOTE,
-            "%s is new and nullable, but values without it read as empty or zero, and not as null. Unless that is intended, revert the wire lock and %s."),
+            "%s is new and nullable, but values without it read as empty or zero, and not as null. Unless that is intended, undo this build's change to wire.lock and %s."),
     LOCK_DEFAULT_CONVERTED(
             Kind.NOTE,
-            "%s is new, so for all values without it, a wrapper or adapter gets an empty or zero default. If it rejects that, those values are unreadable: revert the wire lock and %s."),
+            "%s is new, so for all values without it, a wrapper or adapter gets an empty or zero default. If it rejects that, those values are unreadable: undo this build's change to wire.lock and %s."),
     LOCK_INITIALIZER(
             Kind.NOTE,
             "%s is new, so decoding sets it to %s for all values without it, whatever its initializer is. %s."),
     LOCK_NULL_NEW(
             Kind.NOTE,
-            "%s is new, so it is null in all values without it, and %s. If null is rejected, those values are unreadable; if it is replaced, they change their bytes when they are rewritten. In either case, %s."),
+            "%s is new, so it is null in every old value, and %s. If %s rejects null, those values are unreadable; if it substitutes a value, writing them again changes their bytes. To avoid null, %s."),
     LOCK_NULL_RETIRED(
             Kind.NOTE,
             "%s is retired, so released programs read it as null, and %s. If they reject null, they stop at every new value: move it back until all of them accept null."),
@@ -106,7 +107,7 @@ public enum LockProblem implements ProblemType {
             "%s %s, so when a handler %s, clients of earlier versions of %s get an error although their request was processed. %s."),
     LOCK_BYTES_CHANGE(
             Kind.NOTE,
-            "%s %s. A stored value may fail to decode or change its bytes when it is rewritten, which breaks keys and foreign-key joins."),
+            "%s %s. A program that reads a stored value and writes it again can now change its bytes, which breaks keys and foreign-key joins."),
     LOCK_DRAFT_CHANGED(
             Kind.NOTE,
             "Draft version %s of %s has changed, but programs that were built with the earlier draft still read it in its old layout, and may misread it. If any are deployed, upgrade them before this version is written, and discard the values that were stored in it."),

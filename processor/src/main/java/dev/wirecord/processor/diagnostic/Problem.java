@@ -65,7 +65,7 @@ public enum Problem implements ProblemType {
             "`flexible` is \"%s\", but the highest version of %s is %s. Raise %2$s to \"%4$s\". Start earlier only in an unreleased version."),
     VERSIONS_OUTSIDE_MESSAGE(
             Kind.WARNING,
-            "This field is never encoded, because it has versions %s, but %s has only %s. Raise %2$s to \"%4$s\". Start earlier only in an unreleased version."),
+            "This field has versions %s, but %s has only %s, so the field is never encoded. Write `versions = \"%4$s\"` on %2$s. Let the field start earlier only if that version was never released."),
     VERSIONS_NEVER(
             Kind.WARNING,
             "This field is never encoded, because it has versions %s, but %s has only %s. Remove the component if no other message uses it. Write \"%s\" only if those versions are unreleased."),
@@ -81,20 +81,20 @@ public enum Problem implements ProblemType {
     MEMBER_NAME_TAKEN("The name \"%s\" is already used by %s. Give one of the two another `name`."),
 
     TAG_NEGATIVE(
-            "`tag` must not be negative, but was %s. Restore the released attributes, or for a new field write `tag = %s`."),
+            "`tag` must not be negative, but was %s. For a new field, write `tag = %s`. If the field is already released, undo your edit instead."),
     TAG_TAKEN("Tag %s is already used by %s. Keep it on the released field, and give the new field `tag = %s`."),
     TAG_GAP("Tag %s leaves %s unused, but tags below 100 must run from 0 without gaps. %s. "
             + "Write `tag = %s` only if neither tag was ever released."),
     TAG_MISSING(
-            "A field that is tagged in versions %s requires `tag`. Restore the released attributes, or for a new field add `tag = %s`."),
-    TAG_BEFORE_FLEXIBLE("Tagged fields require flexible versions, %s. %s."),
+            "A field that is tagged in versions %s requires `tag`. For a new field, add `tag = %s`. If the field is already released, undo your edit instead."),
+    TAG_BEFORE_FLEXIBLE("%s is tagged from version %s, but %s, and only flexible versions have tags. %s."),
     TAGGED_BOUNDED("The versions of a tagged field must be open-ended, but were \"%s\". Write \"%s\"."),
     TAGGED_OUTSIDE_VERSIONS(
-            "`tagged` must be within the field's versions, %2$s, but was \"%1$s\". Restore the released attributes, or for a new field write %3$s."),
+            "`tagged` must be within the field's versions, %2$s, but was \"%1$s\". For a new field, write %3$s. If the field is already released, undo your edit instead."),
     TAGGED_TYPE(
             "%s holds record batches, which cannot be tagged. Remove `tag` and `tagged` only if the field was released without them or its versions are unreleased; otherwise declare it as a plain ByteBuffer."),
     TAGGED_NULLABILITY(
-            "%s must be nullable in all of its tagged versions or in none. Keep the released nullability, and add a field with a new tag if it must change. Write `nullable = \"%s\"` only if that changes no released version."),
+            "%s must be nullable in all of its tagged versions or in none. For a new field, write `nullable = \"%s\"`. If the field is already released, undo your edit instead. To allow null in it, add `boolean %1$sIsNull` with `versions = \"%3$s\"`, and set that in place of null. Read %1$s only when %1$sIsNull is false; %4$s."),
 
     PRIMITIVE_NULLABLE("%s is %s, which cannot be null. Remove `nullable`.%s"),
     NULLABLE_NEVER(
@@ -105,15 +105,16 @@ public enum Problem implements ProblemType {
             "%s may be null in versions %s, but its type is non-null in this @NullMarked scope. Write `%s %1$s`."),
     NULLABLE_IDLE(Kind.NOTE, "%s is never null in any version, but its type is nullable. Remove `@Nullable`%s."),
     DEFAULT_UNREADABLE(
-            "\"%s\" is not a valid default for %s: %s. Restore the released default, or for a new field correct or remove `defaultValue`."),
+            "\"%s\" is not a valid default for %s: %s. For a new field, correct or remove `defaultValue`. If the field is already released, undo your edit instead."),
     /** A note, so that existing builds keep passing: such a default works wherever it is not written. */
     DEFAULT_UNENCODABLE(
             Kind.NOTE,
             "The default of %s has %s. Set the field explicitly. Change `defaultValue` only if the field is unreleased."),
     DEFAULT_NULL(
-            "%s is null by default, so it must be nullable in all of its versions, %s, but `nullable` was \"%s\". Restore the released attributes, or for a new field write `nullable = \"%s\"`."),
+            "%s is null by default, so it must be nullable in all of its versions, %s, but `nullable` was \"%s\". For a new field, write `nullable = \"%s\"`. If the field is already released, undo your edit instead."),
     UNSUPPORTED_TYPE("%s has no Kafka encoding. Use %s."),
-    WIRE_TYPE("`type = %s` cannot encode %s. Restore the released type, or for a new field use %s."),
+    WIRE_TYPE(
+            "`type = %s` cannot encode %s. For a new field, use %s. If the field is already released, undo your edit instead."),
     ENTITY_TYPE("`entityType = %s` requires the type %s, but %s is %s. Remove it."),
     MAP_KEY("%s cannot be a map key: %s. Remove `mapKey`."),
     TAGGED_FIELDS_TWICE("%s must have at most one component of type TaggedFields. Remove the others."),

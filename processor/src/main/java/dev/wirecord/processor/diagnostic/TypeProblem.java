@@ -24,7 +24,7 @@ public enum TypeProblem implements ProblemType {
     FALLBACK_SHAPE("The fallback %s must keep the unknown case. Declare it as `%s`."),
     SEALED_SHAPE("Sealed %s %s cannot be encoded: %s. %s."),
     SEALED_NOT_FLEXIBLE(
-            "%s is encoded with tagged fields, but %s has it in version %s of %s, which is not flexible. %s."),
+            "%2$s has the sealed type %1$s, which needs tagged fields, but version %3$s of %4$s is not flexible and so has none. %5$s."),
     VALUE_SHAPE("@KafkaValue record %s %s. %s."),
     OPTIONAL_ATTRIBUTE(
             "%s is optional, so it can be empty in all of its versions and is empty by default. Remove `%s` or, if the field was released with it, keep the type that it had."),
@@ -36,7 +36,7 @@ public enum TypeProblem implements ProblemType {
             "%s has both @JsonProperty(\"%s\") and @JsonProperty(\"%s\"), but its name decides its tag. Choose one with `@KafkaField(name = ...)`."),
     BY_NAME_JSON_NAME(
             Kind.NOTE,
-            "%s is stored as %s, but its JSON name is \"%s\", so a copy that uses that name would not match it. If no values are stored yet, write `%s` on it, and restore the event's block in the wire lock from the last release, or delete the block of a new event. Otherwise write `%s`."),
+            "%1$s is stored as %2$s, but its JSON name is \"%3$s\", so another class that uses the JSON name would not match it. To keep the stored name, write `%5$s`. To match JSON, write `%4$s`, but only if no values are stored yet, and take the old name out of the wire lock; %6$s."),
     BY_NAME_JSON_VALUE(
             Kind.NOTE,
             "%s is stored by the names of its constants, not by its %s, so every copy needs the same names. To confirm that, write `@SuppressWarnings(\"wirecord\")` on it."),

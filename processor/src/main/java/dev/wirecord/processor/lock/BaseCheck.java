@@ -2,6 +2,7 @@ package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.diagnostic.LockProblem;
+import dev.wirecord.processor.diagnostic.ManualSection;
 import dev.wirecord.schema.Versions;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,8 @@ final class BaseCheck {
 
     /** The version of the CI rules that rejects a renumbered field. */
     private static final int RENUMBERING_RULES = 2;
+
+    private static final String LOST = "has lost it";
 
     private final String lock;
     private final LockedMessage before;
@@ -94,7 +97,7 @@ final class BaseCheck {
                         .findFirst()
                         .ifPresentOrElse(
                                 other -> compare(field, other, later, place),
-                                () -> report(place, field, "no such tag"));
+                                () -> report(place, field, "the field " + field.name(), LOST));
             }
         }
     }
@@ -119,7 +122,7 @@ final class BaseCheck {
                 && keepsMeaning(field.meaning(), other.meaning());
         String path = place.pathOf(field);
         if (!isSame) {
-            report(place, field, quoted(other));
+            reportChanged(place, field, other);
             boolean hasComparableMembers = !other.fields().isEmpty() && keepsMeaning(field.meaning(), other.meaning());
             if (!usesOverrides || !hasComparableMembers) {
                 return;
@@ -131,7 +134,8 @@ final class BaseCheck {
             }
         }
         lostConstant(field.meaning(), other.meaning())
-                .ifPresent(constant -> report(path, constant, "no such constant"));
+                .ifPresent(constant -> add(
+                        path, LockProblem.LOCK_BASE_CHANGED, path, "the constant or case " + constant, LOST, "", lock));
         compare(
                 field.fields(),
                 other.fields(),
@@ -153,7 +157,7 @@ final class BaseCheck {
             // If both fields hold one record, and that has changed too, only their current types are equal.
             if (moved.name().equals(field.name())
                     && (Renames.haveSameType(field, moved) || Renames.haveSameType(other, moved))) {
-                String both = quoted(moved) + ", and reads its old values as " + quoted(other);
+                String both = "has " + quoted(moved) + ", and reads its old values as " + quoted(other);
                 // Restoring the lock is not enough: a build accepts another name in the old versions as a rename.
                 String advice = " In the source, give " + field.name() + " its old tag or versions, and " + other.name()
                         + " new ones.";
@@ -169,7 +173,7 @@ final class BaseCheck {
     /** Checks a field whose layout is the same, but whose stored values may no longer be read as they were. */
     private void checkLoss(LockedField field, LockedField other, String path) {
         if (field.isLive() && other.facts().has(Trait.REMOVED)) {
-            add(path, LockProblem.LOCK_BASE_REMOVED, path);
+            add(path, LockProblem.LOCK_BASE_REMOVED, path, ManualSection.SECOND_FIELD_BY_NAME.see());
         } else if (other.isLive() && !field.facts().convertsLike(other.facts().inFormat(before.format()))) {
             add(
                     path,
@@ -227,11 +231,26 @@ final class BaseCheck {
     }
 
     private void report(String path, String earlier, String later) {
-        add(path, LockProblem.LOCK_BASE_CHANGED, path, earlier, later, "", lock);
+        add(path, LockProblem.LOCK_BASE_CHANGED, path, earlier, "has " + later, "", lock);
     }
 
-    private void report(Place place, LockedField field, String later) {
-        add(place.pathOf(field), LockProblem.LOCK_BASE_CHANGED, place.path(), quoted(field), later, "", lock);
+    /** Reports a changed field by its Java types if they differ, and otherwise by its lines in the two locks. */
+    private void reportChanged(Place place, LockedField field, LockedField other) {
+        Optional<String> earlier = LockedSource.javaType(field);
+        Optional<String> later = LockedSource.javaType(other);
+        if (earlier.isPresent() && later.isPresent() && !earlier.equals(later)) {
+            report(
+                    place,
+                    field,
+                    "`" + earlier.get() + " " + LockedSource.component(field) + "`",
+                    "has `" + later.get() + " " + LockedSource.component(other) + "`");
+        } else {
+            report(place, field, quoted(field), "has " + quoted(other));
+        }
+    }
+
+    private void report(Place place, LockedField field, String earlier, String later) {
+        add(place.pathOf(field), LockProblem.LOCK_BASE_CHANGED, place.path(), earlier, later, "", lock);
     }
 
     private void add(String name, LockProblem problem, Object... facts) {

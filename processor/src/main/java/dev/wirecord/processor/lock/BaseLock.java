@@ -24,7 +24,7 @@ final class BaseLock {
 
     /** The advice for the CI scripts of earlier releases, which do not read {@code wire.overrides}. */
     private static final String OVERRIDE_ADVICE =
-            "If it is deliberate, add the line `Wire-Lock-Override: <reason>` to a commit message.";
+            "If the change is deliberate, add the line `Wire-Lock-Override: <reason>` to a commit message.";
 
     private static final String UPGRADE_ADVICE =
             "To make this an error in CI, use the check-lock.sh of this Wirecord release.";

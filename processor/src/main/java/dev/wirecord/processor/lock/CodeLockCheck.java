@@ -171,29 +171,21 @@ final class CodeLockCheck {
         // A renamed constant is one error, not two.
         if (isKept) {
             added.forEach(name -> whyRejected()
-                    .ifPresent(reason -> comparison.reject(
-                            site,
-                            LockProblem.LOCK_NAME_NEW,
-                            name,
-                            site.label(),
-                            reason,
-                            comparison.advice().addCode(site, "name"),
-                            site.path())));
+                    .ifPresent(
+                            reason -> rejectNew(LockProblem.LOCK_NAME_NEW, name, site.label(), reason, site.path())));
         }
         return isKept;
     }
 
     private void checkNew(int code, String name) {
         whyRejected()
-                .ifPresent(reason -> comparison.reject(
-                        site,
-                        LockProblem.LOCK_CODE_NEW,
-                        code,
-                        name,
-                        site.label(),
-                        reason,
-                        comparison.advice().addCode(site, "code"),
-                        site.path()));
+                .ifPresent(
+                        reason -> rejectNew(LockProblem.LOCK_CODE_NEW, name, site.label(), reason, code, site.path()));
+    }
+
+    /** The advised line also serves a message that was never released, so the error does not offer to unlock it. */
+    private void rejectNew(LockProblem problem, Object... facts) {
+        comparison.rejectWithEnding(site.anchor(), comparison.advice().addCode(site), problem, facts);
     }
 
     /** Checks all locked versions, because a constant has no versions of its own and can be written in any of them. */
@@ -211,7 +203,8 @@ final class CodeLockCheck {
         }
         return fallback.contains(site.versions())
                 ? Optional.empty()
-                : Optional.of("versions " + site.versions().subtract(fallback).orElse(site.versions())
-                        + " were locked without a @KafkaUnknown fallback, so their readers reject it");
+                : Optional.of("released readers of "
+                        + Comparison.describe(site.versions().subtract(fallback).orElse(site.versions()))
+                        + " reject it, because they have no @KafkaUnknown fallback");
     }
 }

@@ -36,9 +36,12 @@ record Comparison(
 
     /** Returns the locked versions as a subject with its verb, such as "version 1 is". */
     String versionsAre() {
-        return versions().lowest() == versions().highest()
-                ? "version " + versions() + " is"
-                : "versions " + versions() + " are";
+        return describe(versions()) + (versions().lowest() == versions().highest() ? " is" : " are");
+    }
+
+    /** Returns a range with its noun, such as "version 1" or "versions 0-4". */
+    static String describe(Versions range) {
+        return (range.lowest() == range.highest() ? "version " : "versions ") + range;
     }
 
     /** Returns a copy that reports to other diagnostics. */
@@ -72,12 +75,18 @@ record Comparison(
      * @param affected the versions that the edit changes
      */
     void reject(SourceAnchor anchor, Versions affected, LockProblem problem, Object... facts) {
+        rejectWithEnding(anchor, advice.startAgain(affected), problem, facts);
+    }
+
+    /** Reports a rejected edit whose advice ends with {@code ending}, and appends the advice for a copy, which is the rarest. */
+    void rejectWithEnding(SourceAnchor anchor, String ending, LockProblem problem, Object... facts) {
         String forCopy = mayBeCopy
-                ? "If this corrects a copy of another service's event, name the original with `copyOf` instead. "
+                ? ". If this corrects a copy of another service's event, name the original with `copyOf` instead"
                 : "";
-        Object[] all = Stream.concat(Stream.of(facts), Stream.of(forCopy + advice.startAgain(affected)))
-                .toArray();
-        diagnostics.report(anchor, problem, all);
+        diagnostics.report(
+                anchor,
+                problem,
+                Stream.concat(Stream.of(facts), Stream.of(ending + forCopy)).toArray());
     }
 
     void reject(FieldSite site, LockProblem problem, Object... facts) {

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
 import java.util.EnumSet;
@@ -28,8 +29,15 @@ record FieldSite(FieldPair pair, StructSite owner, boolean retired) {
     /** Returns the field's name in diagnostics, such as "the key of counts". */
     String label() {
         FieldSite holder = scope().holder();
-        String name = pair.declaration().component();
-        return holder == null ? name : "the " + name + " of " + holder.label();
+        StructDeclaration struct = owner.declaration();
+        if (holder == null) {
+            return struct.isSealedEvent()
+                    ? struct.className().simpleName()
+                    : pair.declaration().component();
+        }
+        // The struct that makes a number or an enum nullable is not in the user's source.
+        boolean isOnlyValue = struct.fields().size() == 1 && !pair.now().hasTag();
+        return isOnlyValue ? holder.label() : "the " + pair.declaration().component() + " of " + holder.label();
     }
 
     SourceAnchor anchor() {

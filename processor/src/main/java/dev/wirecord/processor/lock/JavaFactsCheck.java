@@ -54,6 +54,11 @@ final class JavaFactsCheck {
         if (site.scope().set() != null) {
             return "is retired in the elements of a Set, so elements that differ only in it are rejected as duplicates";
         }
+        // Their constructor may reject null although the current one does not, and the lock cannot see theirs.
+        if (NewFields.isNullByDefault(site.pair().declaration(), site.pair().now())) {
+            return "is retired, so released programs read it as null in every new value."
+                    + " If their constructor or other code rejects null, move it back until all of them accept null";
+        }
         return site.pair().locked().positional().isNone()
                 ? "is retired, so it is dropped from the values that have it"
                 : "is retired, so it is written as its default, which released programs then read"
@@ -93,8 +98,9 @@ final class JavaFactsCheck {
         String before = locked.isEmpty() ? "none" : String.join(" ", locked);
         String after = now.isEmpty() ? "none" : String.join(" ", now);
         if (locked.size() == now.size() && looksRenamed(before, after)) {
-            comparison.note(
-                    site.anchor(), LockProblem.LOCK_RENAMED, "Adapter", before, after, "add a new field instead");
+            String advice = "keep the old adapter; to use the new one in a second field, "
+                    + comparison.advice().secondField().section().see();
+            comparison.note(site.anchor(), LockProblem.LOCK_RENAMED, "Adapter", before, after, advice);
         } else {
             reject(site, "adapter", before, after, "the same bytes can mean another value");
         }
@@ -162,8 +168,10 @@ final class JavaFactsCheck {
     private void reject(FieldSite site, String what, String locked, String now, String reason) {
         LockedField field = site.pair().locked();
         JavaFacts facts = field.facts().updatedTo(site.declaredFacts());
-        comparison.reject(
-                site,
+        // The advised line also serves a message that was never released, so the error does not offer to unlock it.
+        comparison.rejectWithEnding(
+                site.anchor(),
+                "",
                 LockProblem.LOCK_JAVA_TYPE,
                 what,
                 site.label(),

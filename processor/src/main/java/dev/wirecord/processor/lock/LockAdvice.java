@@ -5,12 +5,12 @@ import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.processor.diagnostic.ManualSection;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -19,10 +19,12 @@ import java.util.function.Function;
  */
 final class LockAdvice {
 
+    private static final String OLD_CLIENT_FAILS = "An old client then gets an error whenever the handler sets it";
+
     private final LockedMessage block;
     private final Versions locked;
-    private final LockedMessage declared;
     private final NextVersion next;
+    private final SecondFieldAdvice secondField;
     private final Function<FieldDeclaration, Initializer> initializers;
 
     /** The components that were told to take a new tag. */
@@ -33,19 +35,35 @@ final class LockAdvice {
         this.initializers = initializers;
         this.block = block;
         this.locked = block.versions();
-        this.declared = declared;
         this.next = new NextVersion(block, declared);
+        this.secondField = new SecondFieldAdvice(block, next);
     }
 
-    /** Advises on unlocking an edit of these versions. */
+    /** Returns the advice on a second field. */
+    SecondFieldAdvice secondField() {
+        return secondField;
+    }
+
+    /** Advises on unlocking these versions. The condition names the message, because the rejected edit is never released. */
     String startAgain(Versions affected) {
         int first = affected.lowest();
-        return "If it was never released, restore the block of " + declared.record()
-                + " in the wire lock from the last release, or "
-                + (first > locked.lowest()
-                        ? "unlock versions " + Versions.range(first, locked.highest()) + " with `versions "
-                                + Versions.range(locked.lowest(), first - 1) + "` in that block"
-                        : "delete the block to start again");
+        if (first <= locked.lowest()) {
+            return deleteBlock(block);
+        }
+        return "If " + Comparison.describe(Versions.range(first, locked.highest())) + " of " + block.record()
+                + (first == locked.highest() ? " was" : " were") + " never released, you can write `versions "
+                + Versions.range(locked.lowest(), first - 1) + "` in its block of wire.lock" + risk(block);
+    }
+
+    /** Advises on unlocking all versions of a message. */
+    static String deleteBlock(LockedMessage block) {
+        return "If " + block.record() + " itself was never released, you can delete its block from wire.lock"
+                + risk(block);
+    }
+
+    private static String risk(LockedMessage block) {
+        return ", but " + (block.isStored() ? "values that are already stored" : "the messages of earlier builds")
+                + " may then be misread; " + ManualSection.UNDO_EDIT.see();
     }
 
     /** Advises on a new field that is not tagged in all of its locked versions. */
@@ -78,32 +96,52 @@ final class LockAdvice {
         }
         ComponentSource component = withSafeDefault(field, now);
         String advice = "Write `" + asTag(component, field, tagged.lowest(), owner) + "`, which released programs skip";
-        return component.has("tag") || next.lacks(scope)
-                ? advice
-                : advice + ". If they must not ignore it, write `" + inNewVersion(component, owner) + "` instead"
-                        + next.raise();
+        if (component.has("tag") || next.lacks(scope)) {
+            return advice;
+        }
+        return advice + ". If they must not ignore it, write `"
+                + next.start(component, owner).without("ignorable") + "` instead" + next.raise()
+                + (block.isResponse() ? ". " + OLD_CLIENT_FAILS : "");
     }
 
     /** Advises on a new field that the locked versions cannot have, not even as a tag. */
     String addInNewVersion(FieldDeclaration field, LockedField now, StructSite owner) {
-        return next.lacks(owner.scope())
-                ? "Remove it, because its struct is not used after version "
-                        + owner.scope().versions().highest()
-                : "Write `" + inNewVersion(withSafeDefault(field, now), owner) + "`" + next.raise();
+        if (next.lacks(owner.scope())) {
+            return "Remove it, because its struct is not used after version "
+                    + owner.scope().versions().highest();
+        }
+        ComponentSource component = next.start(withSafeDefault(field, now), owner);
+        String advice = "Write `" + component + "`" + next.raise();
+        if (!block.isResponse()) {
+            return advice;
+        }
+        return advice + ". "
+                + (component.has("ignorable") ? "An old client then gets the response without it" : OLD_CLIENT_FAILS);
     }
 
     /** Advises on a change that needs a second field beside the record component that has the changed one. */
     String replace(FieldSite site) {
-        String subject = site.isSynthetic() ? site.component().label() : "it";
-        return secondField(site)
-                .map(edit -> "to change " + subject + ", also " + edit)
-                .orElse(RestoreAdvice.STILL_NEEDED);
+        return secondField.add(site).map(edit -> "Restore it, and " + edit).orElse(RestoreAdvice.STILL_NEEDED);
     }
 
-    /** Advises on a code or name, as {@code noun} says, that released readers would reject. */
-    String addCode(FieldSite site, String noun) {
-        return "Give " + site.component().label() + " a type with only the locked " + noun + "s"
-                + secondField(site).map(edit -> ", and " + edit).orElse("") + lateFallback(site);
+    /** Advises on a changed default, which decides what an omitted field means to both releases. */
+    static String changeDefault(FieldSite site) {
+        return site.retired()
+                ? RestoreAdvice.STILL_NEEDED
+                : "Restore it, and set the new value in your code, because the default decides what an omitted field means";
+    }
+
+    /** Advises on a new constant or case for which upgrading all readers first is not the answer. */
+    String addCode(FieldSite site) {
+        String keepConstants = "If old clients must keep working, give "
+                + site.component().label() + " a type with only its old constants, and ";
+        // A server usually cannot wait for its clients, so only a response gets the second field in the error itself.
+        return lateFallback(site)
+                + secondField
+                        .add(site)
+                        .filter(any -> block.isResponse())
+                        .map(edit -> keepConstants + edit)
+                        .orElse("If old readers must keep working, " + ManualSection.NEW_CODES.see());
     }
 
     /** Advises on a fallback or an {@code OpenEnum} that was added after the first release. */
@@ -114,61 +152,26 @@ final class LockAdvice {
             return "";
         }
         LockedField covered = field.with(field.meaning().withFallback(fallback), field.facts(), field.fields());
-        return ". Or, if all deployed readers accept unknown values, change its line in the wire lock to `"
-                + LockText.line(covered, /* hasFacts= */ true) + "`";
-    }
-
-    /**
-     * Returns how to add the edited component as a new field. The old one stays, because stored values have only it. The
-     * new one is not tagged, or old readers would take the default of the old one for the value. It is ignorable only in a
-     * response, whose handler sets both.
-     */
-    private Optional<String> secondField(FieldSite changed) {
-        FieldSite site = changed.component();
-        StructSite owner = site.owner();
-        LockedField field = site.pair().locked();
-        if (site.retired() || next.lacks(field, owner) || owner.declaration().isSealedEvent()) {
-            return Optional.empty();
-        }
-        if (block.isByName()) {
-            ComponentSource renamed =
-                    ComponentSource.of(site.pair().declaration()).without("tag", "name");
-            return Optional.of("add `" + renamed.withName(unusedName(renamed.name(), owner.declaration()))
-                    + "` under that new name, and set both until all readers use it");
-        }
-        ComponentSource component = NewFields.withSafeDefault(
-                        site.pair().declaration(), site.pair().now())
-                .without("tag", "name", "mapKey", "ignorable");
-        component = component.withName(unusedName(component.name(), owner.declaration()));
-        return Optional.of("add `" + inNewVersion(component, owner) + "`" + next.raise()
-                + (block.isResponse()
-                        ? ". The handler must keep setting the old field, because old clients get only that"
-                        : ""));
-    }
-
-    private static String unusedName(String old, StructDeclaration struct) {
-        String name = "new" + Character.toUpperCase(old.charAt(0)) + old.substring(1);
-        boolean isTaken =
-                struct.fields().stream().anyMatch(field -> field.name().value().equalsIgnoreCase(name));
-        return isTaken ? unusedName(name, struct) : name;
+        return "If all deployed readers already accept unknown values, change the field's line to `"
+                + LockText.line(covered, /* hasFacts= */ true) + "` instead. ";
     }
 
     /** Advises on a changed nullable range, which must cover all of a field's tagged versions or none. */
     String changeNullable(FieldSite site) {
         LockedField field = site.pair().locked();
         FieldDeclaration declaration = site.pair().declaration();
+        if (!field.nullable().isNone()) {
+            // A second field would hold no value that this one cannot.
+            return RestoreAdvice.STILL_NEEDED;
+        }
         // An optional, an enum or a time is nullable in all of its versions or in none.
-        if (!field.nullable().isNone()
-                || declaration.type().isOptional()
-                || field.hasTag()
-                || site.retired()
-                || next.lacks(field, site.owner())) {
+        if (declaration.type().isOptional() || field.hasTag() || site.retired() || next.lacks(field, site.owner())) {
             return replace(site);
         }
         ComponentSource component = ComponentSource.of(declaration).withText("nullable", next.versions());
         boolean isNullByDefault = "null".equals(declaration.defaultValue().value());
-        return "to allow null, write `" + (isNullByDefault ? component.without("defaultValue") : component) + "`"
-                + next.raise();
+        return "To allow null only in a new version, write `"
+                + (isNullByDefault ? component.without("defaultValue") : component) + "`" + next.raise();
     }
 
     /** Advises on a field that has the tag or position of a retired one. */
@@ -206,13 +209,5 @@ final class LockAdvice {
         return block.isResponse() && first > owner.scope().versions().lowest()
                 ? tagged.with("ignorable", true)
                 : tagged;
-    }
-
-    private ComponentSource inNewVersion(ComponentSource component, StructSite owner) {
-        ComponentSource later = component.without("tagged").withText("versions", next.versions());
-        if (owner.scope().set() != null) {
-            return later.without("ignorable");
-        }
-        return block.isResponse() ? later.with("ignorable", true) : later;
     }
 }

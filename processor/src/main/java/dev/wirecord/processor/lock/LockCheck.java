@@ -48,7 +48,7 @@ final class LockCheck {
                     LockProblem.LOCK_BY_NAME,
                     name(),
                     locked.isByName() ? "with" : "without",
-                    locked.record());
+                    LockAdvice.deleteBlock(locked));
             return now;
         }
         boolean becameSealed = declaration.body().isSealedEvent()
@@ -61,14 +61,14 @@ final class LockCheck {
             if (!differences.isClean()) {
                 SourceAnchor anchor = declaration.body().anchor();
                 if (becameSealed) {
-                    diagnostics.report(anchor, LockProblem.LOCK_BECAME_SEALED, name(), locked.record());
+                    diagnostics.report(anchor, LockProblem.LOCK_BECAME_SEALED, name(), LockAdvice.deleteBlock(locked));
                 } else {
                     diagnostics.report(
                             anchor,
                             LockProblem.LOCK_ANNOTATION_CHANGED,
                             annotation(locked),
                             annotation(now),
-                            locked.record());
+                            LockAdvice.deleteBlock(locked));
                 }
                 return now;
             }

@@ -43,13 +43,17 @@ record LockedMessage(
         return api.equals(EVENT_BY_NAME);
     }
 
+    boolean isRequest() {
+        return is(MessageType.REQUEST);
+    }
+
     boolean isResponse() {
         return is(MessageType.RESPONSE);
     }
 
     /** Returns whether values are stored, so that their writer cannot negotiate a version with their readers. */
     boolean isStored() {
-        return !is(MessageType.REQUEST) && !isResponse() && !is(MessageType.HEADER);
+        return !isRequest() && !isResponse() && !is(MessageType.HEADER);
     }
 
     private boolean is(MessageType type) {

@@ -74,6 +74,15 @@ final class LockedSource {
         return isPartlyTagged ? source.withText("tagged", field.tagged()) : source;
     }
 
+    /** Returns the usual Java type of a field; empty if only the user knows it. */
+    static Optional<String> javaType(LockedField field) {
+        // By name, a primitive is stored like its box.
+        boolean isUnboxed = field.facts().has(Trait.REQUIRED) && field.fields().size() == 1;
+        return type(field, /* isEvent= */ true, /* isRetired= */ false)
+                .map(type ->
+                        isUnboxed ? SCALARS.getOrDefault(field.fields().get(0).type(), type) : type);
+    }
+
     private static Optional<String> type(LockedField field, boolean isEvent, boolean isRetired) {
         JavaFacts facts = field.facts();
         boolean isPlain = facts.adapters().isEmpty()

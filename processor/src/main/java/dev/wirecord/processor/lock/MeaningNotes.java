@@ -7,8 +7,6 @@ import dev.wirecord.schema.Versions;
 /** Prints the notes for accepted edits of a locked field that only its author can judge. */
 final class MeaningNotes {
 
-    private static final String REVERT = ", revert the wire lock and add a new field instead";
-
     private final Comparison comparison;
     private final FieldSite site;
     private final LockedMeaning locked;
@@ -37,7 +35,7 @@ final class MeaningNotes {
         if (!released.wrappers().equals(declared.wrappers())) {
             note(
                     "was " + wrapping(released) + ", and is now " + wrapping(declared),
-                    "If the two differ in their unit, or in the values that their constructors accept" + REVERT);
+                    "If the two differ in their unit, or in the values that their constructors accept" + undo());
         }
         if (declared.has(Trait.REQUIRED) && !released.has(Trait.REQUIRED)) {
             note(
@@ -48,11 +46,21 @@ final class MeaningNotes {
         if (!now.absent().isEmpty() && !hadAbsent) {
             note(
                     "is now empty where the wire has " + now.absent() + ", and writes that when it is empty",
-                    "If stored values or released programs use it as an ordinary value, or reject it" + REVERT);
+                    "If stored values or released programs use it as an ordinary value, or reject it" + undo());
         }
         if (comparison.locked().isResponse()) {
             checkResponse(whole);
         }
+    }
+
+    private String undo() {
+        return ", undo this build's change to wire.lock and restore the old type"
+                + comparison
+                        .advice()
+                        .secondField()
+                        .add(site)
+                        .map(edit -> ". Then " + edit)
+                        .orElse("");
     }
 
     private static String wrapping(JavaFacts facts) {
@@ -70,11 +78,11 @@ final class MeaningNotes {
         } else if (wasPlain && now.kind() != Kind.PLAIN) {
             note(
                     "was a plain value, and is now read as " + describe(now),
-                    "If stored values or released programs have anything else" + REVERT);
+                    "If stored values or released programs have anything else" + undo());
         } else if (declared.has(Trait.PLAIN) && !released.has(Trait.PLAIN)) {
             note(
                     "is now a plain value, but released programs still read it as " + describe(locked),
-                    "If it will hold anything else" + REVERT);
+                    "If it will hold anything else" + undo());
         }
     }
 

@@ -59,7 +59,7 @@ final class NewFieldCheck {
                     pair.now().versions(),
                     LockProblem.LOCK_FIELD_NEW,
                     field.component(),
-                    comparison.versionsAre(),
+                    Comparison.describe(pair.now().versions().intersect(scope.versions())),
                     comparison.advice().add(field, pair.now(), owner));
             return;
         }

@@ -63,7 +63,10 @@ final class NewFieldNotes {
                     LockProblem.LOCK_TAG_DROPPED,
                     field.component(),
                     record,
-                    keepsNow ? "" : ", and add `TaggedFields unknown` to " + record + ", which keeps its bytes");
+                    keepsNow
+                            ? ""
+                            : ". Also add `TaggedFields unknown` to " + record
+                                    + ", so that this release keeps the fields of later ones");
         }
     }
 
@@ -80,8 +83,7 @@ final class NewFieldNotes {
                     field.anchor(),
                     LockProblem.LOCK_BYTES_CHANGE,
                     field.component(),
-                    "is new and never null, so old values read it as " + describeMissing(field, now)
-                            + ", and it is added to every value that is rewritten");
+                    "is new and never null, so old values read it as " + describeMissing(field, now));
         } else if (NewFields.hasImplicitNonNullDefault(field, now)) {
             comparison.note(
                     field.anchor(), LockProblem.LOCK_DEFAULT_NOT_NULL, field.component(), NewFields.fix(field, now));
@@ -91,7 +93,7 @@ final class NewFieldNotes {
             noteInitializer(
                     field,
                     now.type().equals("bool") ? "false" : "zero",
-                    "If the initializer is another value, revert the wire lock and write that as `defaultValue`");
+                    "If the initializer is another value, undo this build's change to wire.lock and write that as `defaultValue`");
         }
         if (comparison.locked().isResponse()
                 && !field.ignorable()
@@ -125,7 +127,7 @@ final class NewFieldNotes {
         if (!noteInitializer(field, "null", "If " + owner + " does not accept null there, " + advice)) {
             struct.nullHazard(field)
                     .ifPresent(hazard -> comparison.note(
-                            field.anchor(), LockProblem.LOCK_NULL_NEW, field.component(), hazard, advice));
+                            field.anchor(), LockProblem.LOCK_NULL_NEW, field.component(), hazard, owner, advice));
         }
     }
 
@@ -138,8 +140,8 @@ final class NewFieldNotes {
         }
         boolean isByName = comparison.locked().isByName();
         String advice = NewFields.withInitializer(field, initializer, isByName)
-                .map(source -> "To read the initializer instead, " + (isByName ? "" : "revert the wire lock and ")
-                        + "write `" + source + "`")
+                .map(source -> "To read the initializer instead, "
+                        + (isByName ? "" : "undo this build's change to wire.lock and ") + "write `" + source + "`")
                 .orElse(adviceIfUnknown);
         comparison.note(field.anchor(), LockProblem.LOCK_INITIALIZER, field.component(), defaultValue, advice);
         return true;

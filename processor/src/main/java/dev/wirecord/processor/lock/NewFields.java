@@ -92,7 +92,7 @@ final class NewFields {
                         || (now.type().equals("string") && now.meaning().kind() == Kind.PLAIN))
                 && !(field.type().conversion() instanceof UserConversion);
         return hasEmptyValue
-                ? (isByName ? "write `" : "revert the wire lock and write `")
+                ? (isByName ? "write `" : "undo this build's change to wire.lock and write `")
                         + ComponentSource.of(field).without("defaultValue").withText("nullable", "none")
                         + "`, which is empty instead"
                 : "declare it as an Optional";

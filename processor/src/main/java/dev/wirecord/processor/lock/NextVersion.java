@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.schema.Versions;
 
 /**
@@ -16,10 +17,21 @@ record NextVersion(LockedMessage block, LockedMessage declared) {
 
     /** Returns the clause that tells the user to declare it, unless the record does. */
     String raise() {
-        return declared.versions().contains(number())
-                ? ""
-                : ", and raise " + (block.isStored() ? "" : "the API of ") + declared.record() + " to `versions = \""
-                        + Versions.range(declared.versions().lowest(), number()) + "\"`";
+        if (declared.versions().contains(number())) {
+            return "";
+        }
+        String partner = block.isResponse() ? " and its request" : block.isRequest() ? " and its response" : "";
+        return ", with `versions = \"" + Versions.range(declared.versions().lowest(), number()) + "\"` on "
+                + declared.record().substring(declared.record().lastIndexOf('.') + 1) + partner;
+    }
+
+    /** Returns a new component that starts at it. In a response it is ignorable, so that old clients keep working. */
+    ComponentSource start(ComponentSource component, StructSite owner) {
+        ComponentSource later = component.without("tagged").withText("versions", versions());
+        if (owner.scope().set() != null) {
+            return later.without("ignorable");
+        }
+        return block.isResponse() ? later.with("ignorable", true) : later;
     }
 
     /** Returns whether a locked field has ended before the last locked version. */

@@ -88,8 +88,8 @@ final class Overrides {
                 lines.size() > 1 ? " The lines for all errors of this module are:\n" + String.join("\n", lines) : "";
         for (Map.Entry<BaseDifference, SourceAnchor> error : missing.entrySet()) {
             BaseDifference difference = error.getKey();
-            String advice =
-                    "If it is deliberate, add a new line to wire.overrides: `" + line(difference) + "`." + summary;
+            String advice = "If the change is deliberate, add a new line to wire.overrides: `" + line(difference) + "`."
+                    + summary;
             diagnostics.reportAs(
                     Kind.ERROR,
                     error.getValue(),

@@ -44,7 +44,7 @@ final class RemovedFieldCheck {
                 comparison.note(
                         owner.declaration().anchor(),
                         LockProblem.LOCK_FIELD_REMOVED,
-                        field.name(),
+                        LockedSource.component(field),
                         owner.declaration().className().simpleName());
             }
         }
@@ -59,7 +59,7 @@ final class RemovedFieldCheck {
                 owner.scope().versions(),
                 LockProblem.LOCK_FIELD_RENAMED,
                 field.component(),
-                candidates.stream().map(LockedField::name).collect(Collectors.joining(" or ")),
+                candidates.stream().map(LockedSource::component).collect(Collectors.joining(" or ")),
                 Renames.keepingOneOf(candidates, field));
     }
 
@@ -75,9 +75,10 @@ final class RemovedFieldCheck {
                         "range",
                         declaration.component(),
                         field.versions(),
-                        comparison.versionsAre(),
+                        Comparison.describe(
+                                field.versions().intersect(owner.scope().versions())),
                         now.get(i).versions(),
-                        "a field of a new version needs a new name");
+                        "Restore it, because a field of a new version needs a new name");
                 return true;
             }
         }

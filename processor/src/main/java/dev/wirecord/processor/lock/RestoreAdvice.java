@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Says how to restore a locked field that was deleted, ended or retagged, and how to remove it compatibly. */
 final class RestoreAdvice {
 
-    static final String STILL_NEEDED = "the locked versions still need it";
+    static final String STILL_NEEDED = "Restore it, because a locked version cannot change";
 
     private final LockedMessage block;
     private final Versions locked;
@@ -42,25 +42,25 @@ final class RestoreAdvice {
                         pair.locked() == null && owner.renamedTo(pair.now()).contains(field));
         return mayBeRenamed
                 ? "If it was renamed, write `@KafkaField(name = \"" + field.name()
-                        + "\")` on the renamed field. Otherwise restore it; "
-                : "Restore it; ";
+                        + "\")` on the renamed field. Otherwise restore it. "
+                : "Restore it. ";
     }
 
     private String remove(ComponentSource component, LockedField field, StructSite owner, boolean retires) {
         Optional<ComponentSource> valid = withValidDefault(component, field);
         if (valid.isEmpty()) {
-            return "it has no default, so every version needs it";
+            return "It has no default, so every version needs it";
         }
         if (retires) {
             return retire(valid.orElseThrow(), field, owner);
         }
         if (field.hasTag() || next.lacks(field, owner)) {
-            return STILL_NEEDED;
+            return "The locked versions still need it";
         }
         ComponentSource ended = valid.orElseThrow()
                 .withText("versions", field.versions().intersect(locked))
                 .with("ignorable", true);
-        return "to remove it from the next version, write `" + ended + "`" + next.raise();
+        return "To leave it out of the next version, write `" + ended + "`" + next.raise();
     }
 
     private static Optional<ComponentSource> withValidDefault(ComponentSource component, LockedField field) {
@@ -88,8 +88,9 @@ final class RestoreAdvice {
                 && firstRetired.computeIfAbsent(struct, any -> field.name()).equals(field.name());
         String record = struct.className().simpleName();
         return isFirst
-                ? "to remove it, declare `@KafkaRetired record Retired(" + placed + ") {}` in " + record + " instead"
-                : "to remove it, add `" + placed + "` to the @KafkaRetired record of " + record + " instead";
+                ? "To remove it safely, declare `@KafkaRetired record Retired(" + placed + ") {}` in " + record
+                        + " instead"
+                : "To remove it safely, add `" + placed + "` to the @KafkaRetired record of " + record + " instead";
     }
 
     /** Advises on changed versions of a field, which usually mean that it was ended too early. */
@@ -100,12 +101,12 @@ final class RestoreAdvice {
                 site.pair().now().versions().highest() < field.versions().highest();
         return wasEnded && !site.retired() && !next.lacks(field, site.owner())
                 ? remove(restored, field, site.owner(), /* retires= */ false)
-                : "write `" + restored + "`";
+                : "Write `" + restored + "`";
     }
 
     /** Advises on a changed tag. */
     String restoreTag(FieldSite site) {
-        return "write `" + withLockedPlace(site) + "`";
+        return "Write `" + withLockedPlace(site) + "`";
     }
 
     private ComponentSource withLockedPlace(FieldSite site) {

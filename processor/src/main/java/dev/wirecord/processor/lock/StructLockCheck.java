@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
@@ -54,7 +55,7 @@ final class StructLockCheck {
                         pair.locked() == null && !pair.now().positional().isNone());
         if (holder != null && (hasNew || !gone.isEmpty() || !moved.isEmpty())) {
             // The fields of a synthetic struct cannot be restored one by one.
-            report(holder, "layout", layout(before), layout(LockedField.within(now, around)));
+            reportType(holder, "layout", layout(before), layout(LockedField.within(now, around)));
             return now;
         }
         StructSite owner = new StructSite(struct, scope, before, pairs);
@@ -84,8 +85,8 @@ final class StructLockCheck {
                 owner.declaration().anchor(),
                 field.versions(),
                 LockProblem.LOCK_FIELD_GONE,
-                LockText.line(field),
-                comparison.versionsAre(),
+                LockedSource.component(field),
+                Comparison.describe(field.versions().intersect(owner.scope().versions())),
                 RestoreAdvice.keepName(field, owner) + restore.remove(field, owner));
     }
 
@@ -133,7 +134,7 @@ final class StructLockCheck {
     private LockedField compare(FieldSite site, LockedField whole) {
         LockedField locked = site.pair().locked();
         if (!whole.type().equals(locked.type()) && !site.becameLongText()) {
-            report(site, "type", locked.type(), whole.type());
+            reportType(site, "type", locked.type(), whole.type());
             return whole;
         }
         StructDeclaration struct = site.pair().declaration().struct();
@@ -141,7 +142,7 @@ final class StructLockCheck {
                 && comparison.isByName(struct)
                 && !locked.fields().stream().allMatch(LockedField::hasTag)) {
             // Only a synthetic struct has untagged fields. They must not pass as removed ones.
-            report(site, "type", layout(locked.fields()), struct.className().simpleName());
+            reportType(site, "type", layout(locked.fields()), struct.className().simpleName());
             return whole;
         }
         // A changed meaning often changes the default or the members too, which would only repeat the error.
@@ -174,12 +175,13 @@ final class StructLockCheck {
         LockedMeaning locked = site.pair().locked().meaning();
         LockedMeaning now = site.pair().now().meaning();
         if (locked.kind() != now.kind() && locked.kind() != Kind.PLAIN && now.kind() != Kind.PLAIN) {
-            report(site, "meaning", locked.kind().keyword(), now.kind().keyword());
+            reportType(site, "meaning", locked.kind().keyword(), now.kind().keyword());
             return false;
         }
         boolean isPlain = now.kind() == Kind.PLAIN && now.absent().isEmpty();
         if (!isPlain && !locked.absent().isEmpty() && !locked.absent().equals(now.absent())) {
-            report(site, "absent value", locked.absent(), now.absent().isEmpty() ? "none" : now.absent());
+            String absent = now.absent().isEmpty() ? "none" : now.absent();
+            report(site, "absent value", locked.absent(), absent, site.anchor(), advice::replace);
             return false;
         }
         if (locked.kind() != now.kind()) {
@@ -200,16 +202,16 @@ final class StructLockCheck {
                 locked.versions(),
                 now.versions(),
                 field.versions().anchor(),
-                restore::restoreRange);
+                site.isSynthetic() ? advice::replace : restore::restoreRange);
         SourceAnchor tag = (locked.tag() != now.tag() ? field.tag() : field.tagged()).anchor();
-        report(site, "tag", tag(locked), tag(now), tag, restore::restoreTag);
+        report(site, "tag", tag(locked), tag(now), tag, site.isSynthetic() ? advice::replace : restore::restoreTag);
         report(
                 site,
                 "nullable range",
                 locked.nullable(),
                 now.nullable(),
                 field.nullable().anchor(),
-                advice::changeNullable);
+                site.isSynthetic() ? advice::replace : advice::changeNullable);
         // An override says nothing until the message is flexible.
         if (comparison.locked().flexible().intersects(site.scope().versions())) {
             String inherited = "the range of the message";
@@ -219,17 +221,32 @@ final class StructLockCheck {
                     Objects.requireNonNullElse(locked.flexible(), inherited),
                     Objects.requireNonNullElse(now.flexible(), inherited),
                     field.flexible().anchor(),
-                    advice::replace);
+                    any -> RestoreAdvice.STILL_NEEDED);
         }
         if (site.usesDefault()) {
             SourceAnchor anchor = field.defaultValue().anchor();
-            report(site, "default", standard(locked), standard(now), anchor, advice::replace);
+            report(site, "default", standard(locked), standard(now), anchor, LockAdvice::changeDefault);
         }
     }
 
-    /** Reports a difference that only a second field can carry. */
-    private void report(FieldSite site, String what, Object locked, Object now) {
-        report(site, what, locked, now, site.anchor(), advice::replace);
+    /** Reports another type, with the names that Java has for both if the lock implies them, and otherwise as described. */
+    private void reportType(FieldSite site, String what, String locked, String now) {
+        FieldSite component = site.component();
+        String declared = ComponentSource.of(component.pair().declaration()).type();
+        boolean isReported = reportJavaTypes(component, declared)
+                || LockedSource.javaType(site.pair().now())
+                        .map(member -> reportJavaTypes(site, member))
+                        .orElse(false);
+        if (!isReported) {
+            report(site, what, locked, now, site.anchor(), advice::replace);
+        }
+    }
+
+    /** Reports the change if the old Java type is known and differs, which it does not after a change of an adapter. */
+    private boolean reportJavaTypes(FieldSite site, String now) {
+        Optional<String> before = LockedSource.javaType(site.pair().locked()).filter(type -> !type.equals(now));
+        before.ifPresent(type -> report(site, "type", type, now, site.anchor(), advice::replace));
+        return before.isPresent();
     }
 
     private void report(
@@ -247,9 +264,9 @@ final class StructLockCheck {
                     what,
                     site.label(),
                     locked,
-                    comparison.versionsAre(),
+                    Comparison.describe(site.versions()),
                     now,
-                    site.isSynthetic() ? advice.replace(site) : remedy.apply(site));
+                    remedy.apply(site));
         }
     }
 

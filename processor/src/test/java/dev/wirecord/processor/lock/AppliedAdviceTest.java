@@ -1,183 +1,571 @@
 package dev.wirecord.processor.lock;
 
+import static dev.wirecord.processor.lock.EditedOrder.Kind.BY_NAME;
+import static dev.wirecord.processor.lock.EditedOrder.Kind.BY_POSITION;
+import static dev.wirecord.processor.lock.EditedOrder.Kind.DATA;
+import static dev.wirecord.processor.lock.EditedOrder.Kind.REQUEST;
+import static dev.wirecord.processor.lock.EditedOrder.Kind.RESPONSE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.processor.fixture.Sources;
 import dev.wirecord.processor.fixture.Workspace;
-import dev.wirecord.schema.Versions;
+import dev.wirecord.processor.lock.EditedOrder.Kind;
+import dev.wirecord.support.Page;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pastes the source text from the lock's errors into the released record. The result must compile, read a stored value, and still write it after the next edit. */
+/**
+ * Follows the advice of the lock's diagnostics to the letter, and passes values between the old and the new release. Each
+ * value must arrive with its meaning, or fail or be lost as the advice says.
+ */
 @Tag("slow")
 class AppliedAdviceTest extends OrderFixture {
 
-    private static final String TYPES = """
-            enum Size { #1 SMALL, #2 LARGE }
-            @KafkaValue record Sku(String value) { public Sku { if (value.isEmpty()) throw new IllegalArgumentException(); } }
-            """;
-
-    private static final Map<String, String> ANNOTATIONS = Map.of(
-            "event", "@KafkaEvent(versions = '%s')",
-            "data", "@KafkaMessage(type = MessageType.DATA, flexible = '0+', versions = '%s')",
-            "classic", "@KafkaMessage(type = MessageType.DATA, versions = '%s')",
-            "response", "@KafkaMessage(type = MessageType.RESPONSE, apiKey = 7, flexible = '2+', versions = '%s')");
-
-    private static final Pattern SNIPPET = Pattern.compile("`([^`]+)`( to the @KafkaRetired record)?");
-    private static final Pattern RETIRED = Pattern.compile("@KafkaRetired record Retired\\((.*)\\) \\{}");
-    private static final Pattern VERSIONS = Pattern.compile("versions = \"(.*)\"");
-
-    /** The record as the user has it in the editor. */
-    private static final class Source {
-        private final String kind;
-        private final Map<String, String> components = new LinkedHashMap<>();
-        private final List<String> retired = new ArrayList<>();
-        private Versions versions;
-
-        Source(String kind, String components) {
-            this.kind = kind;
-            this.versions = Versions.range(1, kind.equals("response") ? 2 : 1);
-            List.of(components.split(";", -1)).forEach(this::put);
-        }
-
-        void put(String component) {
-            components.put(name(component), component);
-        }
-
-        private static String name(String component) {
-            return component.replaceFirst(".* ", "");
-        }
-
-        void paste(String advice) {
-            for (Matcher snippet = SNIPPET.matcher(advice); snippet.find(); ) {
-                String text = snippet.group(1);
-                Matcher record = RETIRED.matcher(text);
-                Matcher range = VERSIONS.matcher(text);
-                if (range.matches()) {
-                    versions = Versions.parse(range.group(1));
-                } else if (record.matches() || snippet.group(2) != null) {
-                    retired.add(record.matches() ? record.group(1) : text);
-                    components.remove(name(retired.get(retired.size() - 1)));
-                } else {
-                    put(text);
-                }
-            }
-        }
-
-        JavaFileObject file() {
-            String nested =
-                    retired.isEmpty() ? "" : "@KafkaRetired record Retired(" + String.join(", ", retired) + ") {}";
-            return withAnnotation(
-                    ANNOTATIONS.get(kind).formatted(versions), String.join(", ", components.values()), nested + TYPES);
-        }
-    }
+    private static final TypeChange INT_TO_LONG =
+            new TypeChange("int", "long", "3L, 0L, 5_000_000_000L", "(long) old", "value.intValue()");
+    private static final TypeChange NEW_CODE = newConstant("Status", "MoreStatuses", "DECLINED", "OK", "HELD");
+    private static final TypeChange NEW_NAME = newConstant("Color", "MoreColors", "GREEN", "RED", "BLUE");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            event    | byte id | byte id; String a; long b                          | 07 00 | tag = 290809) long b
-            data     | byte id | byte id; Sku a; DayOfWeek b; @(nullable = '1') BigDecimal c | 07 00 | tag = 0) Optional<Order.Sku> a
-            response | byte id | byte id; @(tag = 0, tagged = '2+', versions = '0+') int a | 07 | versions = "2+", tag = 0
-            classic  | byte id | byte id; @(type = WireType.UINT16, name = 'Port') int a | 07 | versions = "2+"
-            response | byte id | byte id; long a                                    | 07 | versions = "2+", tag = 0, ignorable = true
-            event    | byte id; String a; Long b; Instant c; Size d | byte id       | 07 0235 ff 01000000000000000100000002 00 010200 00 | after = "id") String a
-            event    | @(nullable = 'none') BigDecimal a; @(defaultValue = 'x\\ny') String b; byte id | byte id | 00000001020500 0235 07 00 | after = ""
-            data     | byte id; Size a; DayOfWeek b; Set<Instant> c; @(absent = '-1') OptionalInt d | byte id | 07 02 07465249444159 01 00000005 00 | defaultValue = "1") byte a
-            data     | byte id; @(tag = 0, nullable = '0+', defaultValue = 'null') String a | byte id | 07 01 00020235 | Retired(@KafkaField(tag = 0
-            classic  | byte id; @(nullable = '0+') Long a; @(adapter = ExactInstant.class) Instant b | byte id | 07 ff 000000000000000100000002 | after = "a"
-            response | byte id; String a | byte id                                  | 07 000135 | versions = "1-2", ignorable = true) String a
-            response | byte id; String a | byte id; @(versions = '1') String a      | 07 000135 | versions = "1-2", ignorable = true) String a
-            event    | byte id; int a    | byte id; long a                          | 07 00000005 00 | versions = "2+") long newA
-            event    | byte id; long a   | byte id; Long a                          | 07 0000000000000005 00 | Long newA
-            data     | byte id; int a    | byte id; Sku a                           | 07 00000005 00 | Optional<Order.Sku> newA
-            response | byte id; int a    | byte id; long a                          | 07 00000005 | ignorable = true) long newA
-            data     | byte id; List<Byte> a | byte id; Set<Byte> a                 | 07 030505 00 | Set<Byte> newA
-            data     | byte id; @(tag = 0) byte a | byte id; @(tag = 0, defaultValue = '1') byte a | 07 01000105 | (versions = "2+", defaultValue = "1") byte newA
-            data     | byte id; @(tag = 0) byte a | byte id; byte a                 | 07 01000105 | tag = 0) byte a
-            data     | byte id; String a | byte id; @(nullable = '0+', defaultValue = 'null') String a | 07 0235 00 | nullable = "2+") String a
-            event    | byte id; @(nullable = 'none') String a | byte id; String a   | 07 0235 00 | nullable = "2+") String a
+            BY_POSITION | byte id | byte id; String a; long b                          | 07 00 | tag = 290809) long b
+            DATA        | byte id | byte id; Sku a; DayOfWeek b; @(nullable = '1') BigDecimal c | 07 00 | tag = 0) Optional<Order.Sku> a
+            RESPONSE    | byte id | byte id; @(tag = 0, tagged = '2+', versions = '0+') int a | 07 | versions = "2+", tag = 0
+            CLASSIC     | byte id | byte id; @(type = WireType.UINT16, name = 'Port') int a | 07 | versions = "2+"
+            RESPONSE    | byte id | byte id; long a                                    | 07 | versions = "2+", tag = 0, ignorable = true
+            BY_POSITION | byte id; String a; Long b; Instant c; Size d | byte id       | 07 0235 ff 01000000000000000100000002 00 010200 00 | after = "id") String a
+            BY_POSITION | @(nullable = 'none') BigDecimal a; @(defaultValue = 'x\\ny') String b; byte id | byte id | 00000001020500 0235 07 00 | after = ""
+            DATA        | byte id; Size a; DayOfWeek b; Set<Instant> c; @(absent = '-1') OptionalInt d | byte id | 07 02 07465249444159 01 00000005 00 | defaultValue = "1") byte a
+            DATA        | byte id; @(tag = 0, nullable = '0+', defaultValue = 'null') String a | byte id | 07 01 00020235 | Retired(@KafkaField(tag = 0
+            CLASSIC     | byte id; @(nullable = '0+') Long a; @(adapter = ExactInstant.class) Instant b | byte id | 07 ff 000000000000000100000002 | after = "a"
+            RESPONSE    | byte id; String a | byte id                                  | 07 000135 | versions = "1-2", ignorable = true) String a
+            RESPONSE    | byte id; String a | byte id; @(versions = '1') String a      | 07 000135 | versions = "1-2", ignorable = true) String a
+            BY_POSITION | byte id; int a    | byte id; long a                          | 07 00000005 00 | versions = "2+") long newA
+            BY_POSITION | byte id; long a   | byte id; Long a                          | 07 0000000000000005 00 | boolean aIsNull
+            DATA        | byte id; int a    | byte id; Sku a                           | 07 00000005 00 | Optional<Order.Sku> newA
+            RESPONSE    | byte id; int a    | byte id; long a                          | 07 00000005 | ignorable = true) long newA
+            DATA        | byte id; List<Byte> a | byte id; Set<Byte> a                 | 07 030505 00 | Set<Byte> newA
+            DATA        | byte id; @(tag = 0) byte a | byte id; byte a                 | 07 01000105 | tag = 0) byte a
+            DATA        | byte id; String a | byte id; @(nullable = '0+', defaultValue = 'null') String a | 07 0235 00 | nullable = "2+") String a
+            BY_POSITION | byte id; @(nullable = 'none') String a | byte id; String a   | 07 0235 00 | nullable = "2+") String a
+            REQUEST     | byte id | byte id; Sku a                                     | 07 00 | tag = 0) Optional<Order.Sku> a
+            REQUEST     | byte id; String a | byte id                                  | 07 0235 00 | versions = "1", ignorable = true) String a
             """)
-    void adviceKeepsStoredValues(String kind, String released, String edited, String body, String expected)
+    void adviceKeepsStoredValues(Kind kind, String released, String edited, String body, String expected)
             throws Exception {
-        Source source = new Source(kind, released);
-        MessageCodec<Object> old = release(source.file());
-        String log = clean().compile(new Source(kind, edited).file());
+        EditedOrder order = new EditedOrder(kind, released);
+        MessageCodec<Object> old = release(order.file());
+        String log = clean().compile(new EditedOrder(kind, edited).file());
         assertTrue(log.contains(expected), log);
 
-        errors(log).forEach(error -> source.paste(error.replaceFirst("\\. (If|Or,) .*", "")));
+        errors(log).forEach(error -> order.paste(firstAlternative(error)));
 
-        verify(source, old, "0001" + body);
+        verify(order, old, "0001" + body);
     }
 
     @Test
     void secondAdviceForANewFieldKeepsStoredValuesToo() throws Exception {
-        Source source = new Source("data", "byte id");
-        MessageCodec<Object> old = release(source.file());
-        String error = errors(clean().compile(new Source("data", "byte id; Sku a").file()))
-                .get(0);
+        EditedOrder order = new EditedOrder(DATA, "byte id");
+        MessageCodec<Object> old = release(order.file());
 
-        source.paste(error.replaceFirst(".*If they must not ignore it", "").replaceFirst("\\. If .*", ""));
+        order.paste(alternative("If they must not ignore it", error(DATA, "byte id; Sku a")));
 
-        assertEquals("@KafkaField(versions = \"2+\") Optional<Order.Sku> a", source.components.get("a"));
-        verify(source, old, "0001 07 00");
+        assertEquals("@KafkaField(versions = \"2+\") Optional<Order.Sku> a", order.component("a"));
+        verify(order, old, "0001 07 00");
     }
 
     @Test
     void adviceInANoteMakesStoredValuesReadable() throws Exception {
-        Source source = new Source("data", "byte id; TaggedFields rest");
-        MessageCodec<Object> old = release(source.file());
+        EditedOrder order = new EditedOrder(DATA, "byte id; TaggedFields rest");
+        MessageCodec<Object> old = release(order.file());
         String released = Files.readString(lock());
-        String log = clean().compile(new Source(
-                        "data", "byte id; TaggedFields rest; @(tag = 0) Sku a; @(tag = 1, nullable = '0+') String b")
+        String log = clean().compile(new EditedOrder(
+                        DATA, "byte id; TaggedFields rest; @(tag = 0) Sku a; @(tag = 1, nullable = '0+') String b")
                 .file());
 
         Files.writeString(lock(), released);
-        log.lines().filter(line -> line.contains("Note: [LockDefault")).forEach(source::paste);
+        log.lines().filter(line -> line.contains("Note: [LockDefault")).forEach(order::paste);
 
         assertEquals(
                 "a=Optional.empty, b=null]",
-                read(release(source.file()), "0001 07 00").toString().replaceFirst(".*(?=a=)", ""));
-        verify(source, old, "0001 07 00");
+                read(release(order.file()), "0001 07 00").toString().replaceFirst(".*(?=a=)", ""));
+        verify(order, old, "0001 07 00");
+    }
+
+    static Stream<Arguments> typeChanges() {
+        TypeChange decimal = new TypeChange(
+                "double",
+                "BigDecimal",
+                "new BigDecimal('1.5'), new BigDecimal('0.0'), new BigDecimal('0.10000000000000000001')",
+                "BigDecimal.valueOf(old)",
+                "value.doubleValue()");
+        TypeChange set = new TypeChange(
+                "List<String>", "Set<String>", "Set.of('a'), Set.of()", "Set.copyOf(old)", "List.copyOf(value)");
+        // The default of the new type is a value that the old type cannot hold.
+        TypeChange text = new TypeChange(
+                "int", "String", "'3', '0', ''", "old.toString()", "value.isEmpty() ? 0 : Integer.parseInt(value)");
+        String unbox = "value == null ? 0 : value.intValue()";
+        TypeChange box = new TypeChange("int", "Integer", "3, 0, null", "old", unbox);
+        TypeChange widerBox = new TypeChange("int", "Long", "3L, 0L, 5_000_000_000L, null", "(long) old", unbox);
+        TypeChange optional = new TypeChange(
+                "String",
+                "Optional<String>",
+                "Optional.of('a'), Optional.of(''), Optional.empty()",
+                "Optional.of(old)",
+                "value.orElse('')");
+        return Stream.of(
+                        inKinds(INT_TO_LONG, REQUEST, RESPONSE, BY_POSITION, BY_NAME),
+                        inKinds(decimal, BY_NAME),
+                        inKinds(set, BY_POSITION, BY_NAME),
+                        inKinds(text, REQUEST),
+                        inKinds(box, BY_POSITION),
+                        inKinds(widerBox, BY_POSITION),
+                        inKinds(optional, REQUEST, RESPONSE),
+                        inKinds(NEW_CODE, RESPONSE),
+                        inKinds(
+                                newConstant("@(defaultValue = '1') Size", "MoreSizes", "LARGE", "SMALL", "TINY"),
+                                RESPONSE))
+                .flatMap(rows -> rows);
+    }
+
+    private static Stream<Arguments> inKinds(TypeChange change, Kind... kinds) {
+        return Stream.of(kinds).map(kind -> arguments(kind, change));
+    }
+
+    private static TypeChange newConstant(String before, String after, String first, String second, String added) {
+        return new TypeChange(
+                before,
+                after,
+                "%1$s.%2$s, %1$s.%3$s, %1$s.%4$s".formatted(after, first, second, added),
+                after + ".valueOf(old.name())",
+                "%s.valueOf(value == %s.%s ? '%s' : value.name())"
+                        .formatted(before.replaceFirst(".* ", ""), after, added, second));
+    }
+
+    @ParameterizedTest
+    @MethodSource("typeChanges")
+    void secondFieldKeepsEveryValue(Kind kind, TypeChange change) throws Exception {
+        EditedOrder order = withQty(kind, change.released());
+        Release old = build(order, change.oldProgram());
+        String error = error(withQty(kind, change.edited()));
+
+        order.paste(error.replaceFirst("\\. If (?!old clients).*", "").replaceFirst("add the line `[^`]*`", ""));
+
+        assertValuesArrive(kind, old, build(order, change.newProgram(order, error)));
+        assertManualAgrees(error);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            REQUEST     | Add a second field    | evolution.md | @(versions = '2+') MoreStatuses newQty
+            BY_POSITION | Add a second field    | evolution.md | @(versions = '2+') MoreStatuses newQty
+            BY_NAME     | Move or widen a field | events.md    | MoreStatuses newQty
+            """)
+    void manualsSecondFieldKeepsANewConstantFromOldReaders(Kind kind, String heading, String page, String component)
+            throws Exception {
+        EditedOrder order = withQty(kind, NEW_CODE.released());
+        Release old = build(order, NEW_CODE.oldProgram());
+        String link = page + "#" + heading.toLowerCase(Locale.ROOT).replace(' ', '-');
+        assertTrue(namedSection(error(withQty(kind, NEW_CODE.edited()))).contains(link), link);
+
+        order.put(component);
+        order.addVersion();
+
+        assertValuesArrive(kind, old, build(order, NEW_CODE.newProgram(order, section(heading, page))));
+    }
+
+    static Stream<Arguments> newConstants() {
+        return Stream.concat(inKinds(NEW_CODE, REQUEST, RESPONSE), inKinds(NEW_NAME, BY_POSITION, BY_NAME));
+    }
+
+    @ParameterizedTest
+    @MethodSource("newConstants")
+    void lockLineOfANewConstantKeepsTheOthersAndFailsInOldReaders(Kind kind, TypeChange change) throws Exception {
+        Release old = build(withQty(kind, change.released()), change.oldProgram());
+        EditedOrder edited = withQty(kind, change.edited());
+
+        addLockLine(error(edited));
+
+        TypeChange same = new TypeChange(change.edited(), change.edited(), change.values(), "old", "value");
+        Release now = build(edited, same.oldProgram());
+        assertOldValuesArrive(old, now);
+        byte[] added = now.write(null, TypeChange.OLD_VALUES, 1);
+        assertEquals(now.value(TypeChange.OLD_VALUES), now.read(added));
+        assertThrows(KafkaCodecException.class, () -> old.read(added));
+    }
+
+    @Test
+    void newCaseOfASealedEventIsOfferedOnlyItsLockLine() throws Exception {
+        String source = """
+                @KafkaEvent(byName = true) @SuppressWarnings("wirecord") public sealed interface Order {
+                    record Placed(int qty) implements Order {}
+                    %s
+                }
+                """;
+        MessageCodec<Object> old = compile(Sources.source("shop.Order", source.formatted("")));
+        Object placed = old.recordType()
+                .getPermittedSubclasses()[0]
+                .getConstructors()[0]
+                .newInstance(3);
+        JavaFileObject edited = Sources.source("shop.Order", source.formatted("record Paid() implements Order {}"));
+        String error = errors(clean().compile(edited)).get(0);
+        assertTrue(error.contains("Paid is new in Order") && !error.contains(" value "), error);
+
+        addLockLine(error);
+
+        assertEquals("Placed[qty=3]", pass(placed, old, compile(edited)).toString());
+    }
+
+    static Stream<TypeChange> otherMeanings() {
+        return Stream.of(
+                new TypeChange(
+                        "long",
+                        "Instant",
+                        "Instant.ofEpochSecond(1_700_000_000), Instant.EPOCH, Instant.ofEpochMilli(1500)",
+                        "Instant.ofEpochSecond(old)",
+                        "value.getEpochSecond()"),
+                new TypeChange(
+                        "int",
+                        "@(nullable = '0+', absent = '-1') Integer",
+                        "-1, 0, null",
+                        "old",
+                        "value == null ? 0 : value"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherMeanings")
+    void noteAboutAnotherMeaningAdvisesASecondField(TypeChange change) throws Exception {
+        EditedOrder order = withQty(REQUEST, change.released());
+        Release old = build(order, change.oldProgram());
+        String released = Files.readString(lock());
+        String note = note(MEANING, withQty(REQUEST, change.edited()));
+
+        Files.writeString(lock(), released);
+        order.paste(note);
+
+        assertValuesArrive(REQUEST, old, build(order, change.newProgram(order, note)));
+        assertManualAgrees(note);
+    }
+
+    @Test
+    void taggedFieldGetsNullFromABoolean() throws Exception {
+        TypeChange change = new TypeChange(
+                "@(tag = 0) String",
+                "@(tag = 0, nullable = '2+') String",
+                "'a', '', null",
+                "old",
+                "Objects.toString(value, '')");
+        EditedOrder order = withQty(REQUEST, change.released());
+        Release old = build(order, change.oldProgram());
+        EditedOrder edited = withQty(REQUEST, change.edited());
+        edited.addVersion();
+        String error = error(edited);
+        List<String> added = Page.code(error.replaceFirst(".*To allow null", ""));
+        assertEquals(2, added.size(), error);
+
+        order.put("@(" + added.get(1) + ") " + added.get(0));
+        order.addVersion();
+
+        assertValuesArrive(REQUEST, old, build(order, change.newProgram(order, error)));
+        assertManualAgrees(error);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REQUEST", "BY_POSITION"})
+    void changedDefaultIsRestoredAndSetInCode(Kind kind) throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(kind, "@(tag = 0, defaultValue = '5') int tries").file());
+
+        String error = error(kind, "@(tag = 0, defaultValue = '9') int tries");
+
+        assertEquals(List.of(), Page.code(error), error);
+        assertTrue(error.contains("Restore it, and set the new value in your code"), error);
+        assertEquals("Order[tries=9]", pass(create(old, 9), old, old).toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            REQUEST     | boolean truncated
+            REQUEST     | @(ignorable = true) boolean truncated
+            RESPONSE    | boolean truncated
+            BY_POSITION | boolean truncated
+            """)
+    void oldProgramsSkipANewFieldOrGetAnErrorAsTheUserChooses(Kind kind, String field) throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(kind, "int qty").file());
+        String released = Files.readString(lock());
+        String error = error(kind, "int qty; " + field);
+
+        MessageCodec<Object> skipped = follow(kind, "int qty", firstAlternative(error));
+        assertEquals(
+                "Order[qty=3]", pass(create(skipped, 3, true), skipped, old).toString());
+
+        Files.writeString(lock(), released);
+        MessageCodec<Object> required = follow(kind, "int qty", alternative("If they must not ignore it", error));
+        assertThrows(UnsupportedVersionException.class, () -> pass(create(required, 3, true), required, old));
+        assertEquals(
+                "Order[qty=3]", pass(create(required, 3, false), required, old).toString());
+        assertEquals(kind == RESPONSE, error.contains("An old client then gets an error"), error);
+
+        for (MessageCodec<Object> now : List.of(skipped, required)) {
+            assertEquals(
+                    "Order[qty=3, truncated=false]",
+                    pass(create(old, 3), old, now).toString());
+            assertEquals(
+                    "Order[qty=3, truncated=true]",
+                    pass(create(now, 3, true), now, now).toString());
+        }
+    }
+
+    @Test
+    void eachAlternativeForAProbableRenameDoesWhatItSays() throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(BY_NAME, "int id; String note").file());
+        String released = Files.readString(lock());
+        String error = error(BY_NAME, "int id; String comment");
+        Object stored = create(old, 1, "fragile");
+
+        MessageCodec<Object> renamed = follow(BY_NAME, "int id", alternative("If it is one", error));
+        assertEquals("Order[id=1, comment=fragile]", pass(stored, old, renamed).toString());
+        assertEquals(
+                "Order[id=1, note=new]",
+                pass(create(renamed, 1, "new"), renamed, old).toString());
+
+        Files.writeString(lock(), released);
+        assertTrue(error.contains("move note into a nested @KafkaRetired record"), error);
+        MessageCodec<Object> retired =
+                follow(BY_NAME, "int id; String comment", "`@KafkaRetired record Retired(String note) {}`");
+        assertEquals("Order[id=1, comment=null]", pass(stored, old, retired).toString());
+
+        Files.writeString(lock(), released);
+        assertTrue(error.contains("remove it in one build and add comment in the next"), error);
+        compile(new EditedOrder(BY_NAME, "int id").file());
+        MessageCodec<Object> replaced = compile(new EditedOrder(BY_NAME, "int id; String comment").file());
+        assertEquals("Order[id=1, comment=null]", pass(stored, old, replaced).toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "@(tag = 0)"})
+    void retiringAReferenceSaysThatOldProgramsReadNull(String annotation) throws Exception {
+        MessageCodec<Object> old =
+                compile(new EditedOrder(BY_POSITION, "int id; " + annotation + " List<String> a").file());
+        EditedOrder order = new EditedOrder(BY_POSITION, "int id");
+        order.paste(firstAlternative(error(order)));
+
+        String note = note("[LockBytesChange]", order);
+
+        MessageCodec<Object> now = compile(order.file());
+        assertNull(components(pass(create(now, 1), now, old)).get("a"));
+        assertTrue(note.contains("released programs read it as null"), note);
+    }
+
+    @Test
+    void deletingTheBlockIsOfferedOnlyForAnUnreleasedMessage() throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(BY_POSITION, "int price; int qty").file());
+        EditedOrder swapped = new EditedOrder(BY_POSITION, "int qty; int price");
+
+        String advice = alternative("If shop.Order itself was never released", error(swapped));
+
+        assertTrue(advice.contains("delete its block"), advice);
+        assertTrue(advice.contains("values that are already stored may then be misread"), advice);
+        Files.delete(lock());
+        assertEquals(
+                "Order[qty=1999, price=3]",
+                pass(create(old, 1999, 3), old, compile(swapped.file())).toString());
     }
 
     @Test
     void adviceToStartAgainUnlocksOnlyTheUnreleasedVersion() throws IOException {
         edit(order("0-1", "int id, @(versions = '1+') int a", ""));
         JavaFileObject changed = order("0-1", "int id, @(versions = '1+') long a", "");
-        assertRejected("unlock versions 1 with `versions 0` in that block", clean(), changed);
+        assertRejected(
+                "If version 1 of shop.Order was never released, you can write `versions 0` in its block",
+                clean(),
+                changed);
 
         editLock("versions 0-1", "versions 0");
 
-        assertRejected("or delete the block to start again", clean(), order("0-1", "long id", ""));
+        assertRejected("you can delete its block", clean(), order("0-1", "long id", ""));
         edit(changed, VERSION_NEW);
         Files.writeString(lock(), lockText().replaceFirst("(?s)shop.Order: .*", ""));
         edit(order("0-1", "long id", ""));
     }
 
+    /** A compiled release, with the program of a {@link TypeChange}. */
+    private record Release(MessageCodec<Object> codec, Class<?> program) {
+
+        List<?> values() throws ReflectiveOperationException {
+            return (List<?>) program.getField("VALUES").get(null);
+        }
+
+        String value(int index) throws ReflectiveOperationException {
+            return String.valueOf(values().get(index));
+        }
+
+        /** Sets a value in a stored record, or in a new one if that is null, and encodes the record. */
+        byte[] write(byte[] stored, int index, int version) throws ReflectiveOperationException {
+            Object order = stored == null ? null : codec.decodeWithVersion(stored);
+            return codec.encodeWithVersion(method("write").invoke(null, order, values().get(index)), version);
+        }
+
+        String read(byte[] stored) throws ReflectiveOperationException {
+            return String.valueOf(method("read").invoke(null, codec.decodeWithVersion(stored)));
+        }
+
+        private Method method(String name) {
+            return Stream.of(program.getMethods())
+                    .filter(method -> method.getName().equals(name))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static void assertValuesArrive(Kind kind, Release old, Release now) throws Exception {
+        assertOldValuesArrive(old, now);
+        for (int i = 0; i < now.values().size(); i++) {
+            byte[] written = now.write(null, i, now.codec().versions().highest());
+            assertEquals(now.value(i), now.read(written), "new reads new");
+            for (int edit = 0; edit < TypeChange.OLD_VALUES; edit++) {
+                assertEquals(now.value(edit), old.read(now.write(written, edit, 1)), "old reads an edit of new");
+            }
+        }
+        for (int i = TypeChange.OLD_VALUES; i < now.values().size(); i++) {
+            int index = i;
+            if (kind == RESPONSE || kind == BY_NAME) {
+                byte[] written = now.write(null, index, 1);
+                assertEquals(old.read(old.write(null, index, 1)), old.read(written), "old reads the nearest value");
+                assertEquals(now.value(0), now.read(old.write(written, 0, 1)), "new reads an edit of old");
+            } else {
+                assertThrows(UnsupportedVersionException.class, () -> now.write(null, index, 1));
+                assertThrows(UnsupportedVersionException.class, () -> old.read(now.write(null, index, 2)));
+            }
+        }
+    }
+
+    private static void assertOldValuesArrive(Release old, Release now) throws Exception {
+        for (int i = 0; i < TypeChange.OLD_VALUES; i++) {
+            byte[] written = now.write(null, i, 1);
+            assertEquals(now.value(i), now.read(old.write(null, i, 1)), "new reads old");
+            assertEquals(now.value(i), old.read(written), "old reads new");
+            int other = 1 - i;
+            assertEquals(now.value(other), now.read(old.write(written, other, 1)), "new reads an edit of old");
+        }
+    }
+
+    /** Checks that the section which the advice names has each sentence that the program has followed. */
+    private static void assertManualAgrees(String advice) {
+        String section = namedSection(advice);
+        Stream.of(
+                        TypeChange.SET_RARELY,
+                        TypeChange.KEEP_SETTING,
+                        TypeChange.SET_BOTH,
+                        TypeChange.READ_ON_DEFAULT,
+                        TypeChange.READ_ON_DISAGREEMENT,
+                        TypeChange.READ_UNLESS_NULL)
+                .filter(advice::contains)
+                .forEach(sentence -> assertTrue(section.contains(sentence), sentence));
+    }
+
+    private static String namedSection(String advice) {
+        List<String> names = Page.matches("see \"([^\"]+\" in the manual's \\w+\\.md)", advice);
+        assertFalse(names.isEmpty(), advice);
+        String[] name = names.get(0).split("\" in the manual's ", -1);
+        return section(name[0], name[1]);
+    }
+
+    private static String section(String heading, String page) {
+        return Page.read("reference/" + page).section(heading).text().replaceAll("[`*]", "");
+    }
+
+    private static EditedOrder withQty(Kind kind, String type) {
+        // With TaggedFields, an old program passes on a second field that its own edit has made stale.
+        return new EditedOrder(kind, type + " qty; TaggedFields unknown");
+    }
+
+    private Release build(EditedOrder order, JavaFileObject program) throws Exception {
+        MessageCodec<Object> codec = compile(order.file(), program);
+        return new Release(codec, codec.recordType().getClassLoader().loadClass("shop.Program"));
+    }
+
+    private MessageCodec<Object> follow(Kind kind, String components, String advice) throws IOException {
+        EditedOrder order = new EditedOrder(kind, components);
+        order.paste(advice);
+        return compile(order.file());
+    }
+
+    /** Adds the advised line under the lock's only enum or sealed field. */
+    private void addLockLine(String error) throws IOException {
+        String line = Page.matches("add the line `([^`]+)` under shop.Order.\\w+ in wire.lock", error)
+                .get(0);
+        Files.writeString(
+                lock(), Files.readString(lock()).replaceFirst(" as (enum|sealed).*\n", "$0    " + line + "\n"));
+    }
+
+    private static String firstAlternative(String error) {
+        return error.replaceFirst("\\. If .*", "");
+    }
+
+    private static String alternative(String condition, String error) {
+        assertTrue(error.contains(condition), error);
+        return firstAlternative(error.substring(error.indexOf(condition)));
+    }
+
+    private String error(Kind kind, String components) throws IOException {
+        return error(new EditedOrder(kind, components));
+    }
+
+    private String error(EditedOrder order) throws IOException {
+        return errors(clean("-proc:only").compile(order.file())).get(0);
+    }
+
     private static List<String> errors(String log) {
         List<String> errors =
-                log.lines().filter(line -> line.contains("error: [Lock")).toList();
+                log.lines().filter(line -> line.contains("error: [")).toList();
         assertFalse(errors.isEmpty(), log);
-        errors.forEach(error -> assertTrue(error.contains("If it was never released, restore the block"), error));
         return errors;
     }
 
-    private void verify(Source source, MessageCodec<Object> old, String stored) throws Exception {
+    private String note(String id, EditedOrder order) throws IOException {
+        String log = clean("-proc:only").compile(order.file());
+        assertTrue(log.contains("Note: " + id), log);
+        return log.lines().filter(line -> line.contains(id)).findFirst().orElseThrow();
+    }
+
+    private static Object create(MessageCodec<Object> codec, Object... components) throws ReflectiveOperationException {
+        return codec.recordType().getConstructors()[0].newInstance(components);
+    }
+
+    /** Encodes a value in the highest version that both releases have, and decodes it with the reader. */
+    private static Object pass(Object value, MessageCodec<Object> writer, MessageCodec<Object> reader) {
+        int version = writer.versions().intersect(reader.versions()).highest();
+        return reader.decodeWithVersion(writer.encodeWithVersion(value, version));
+    }
+
+    /** Checks that a stored value keeps its components, and can still be written after the next edit. */
+    private void verify(EditedOrder order, MessageCodec<Object> old, String stored) throws Exception {
         Map<String, Object> original = components(read(old, stored));
-        MessageCodec<Object> advised = compile(source);
+        MessageCodec<Object> advised = compileWithoutSurprises(order);
         Object value = read(advised, stored);
         components(value).forEach((name, each) -> {
             if (original.containsKey(name)) {
@@ -189,28 +577,33 @@ class AppliedAdviceTest extends OrderFixture {
                 components(old.decodeWithVersion(advised.encodeWithVersion(value, 1)))
                         .get("id"));
 
-        int next = source.versions.highest() + 1;
-        source.versions = Versions.range(1, next);
-        source.put("@(versions = '" + next + "+', ignorable = true) byte later");
-        MessageCodec<Object> edited = compile(source);
+        int next = order.addVersion();
+        order.put("@(versions = '" + next + "+', ignorable = true) byte later");
+        MessageCodec<Object> edited = compileWithoutSurprises(order);
         Map<String, Object> updated = components(read(edited, stored));
         updated.put("later", (byte) 1);
-        Object changed = edited.recordType()
-                .getConstructors()[0]
-                .newInstance(updated.values().toArray());
-        Object copy = edited.decodeWithVersion(edited.encodeWithVersion(changed, next));
-        if (source.components.getOrDefault("a", "").contains("versions = \"1-2\"")) {
+        Object copy = edited.decodeWithVersion(
+                edited.encodeWithVersion(create(edited, updated.values().toArray()), next));
+        if (order.component("a").matches(".*versions = \"1(-2)?\".*")) {
             // The field has ended, so later versions drop it.
             updated.put("a", "");
         }
         assertEquals(updated, components(copy));
     }
 
-    /** Compiles without errors, and without a note about a default, a meaning or old clients. */
-    private MessageCodec<Object> compile(Source source) throws IOException {
+    /** Compiles without a note about a default, a meaning or old clients. */
+    private MessageCodec<Object> compileWithoutSurprises(EditedOrder order) throws IOException {
+        return compile("error|warning|\\[Lock(?!VersionNew|TagDropped|BytesChange)", order.file());
+    }
+
+    private MessageCodec<Object> compile(JavaFileObject... sources) throws IOException {
+        return compile("error:|warning:", sources);
+    }
+
+    private MessageCodec<Object> compile(String forbidden, JavaFileObject... sources) throws IOException {
         Workspace workspace = clean();
-        String log = workspace.compile(source.file());
-        assertFalse(log.matches("(?s).*(error|warning|\\[Lock(?!VersionNew|TagDropped|BytesChange)).*"), log);
+        String log = workspace.compile(sources);
+        assertFalse(log.matches("(?s).*(" + forbidden + ").*"), log);
         return codec(workspace);
     }
 

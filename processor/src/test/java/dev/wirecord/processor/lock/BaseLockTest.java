@@ -60,7 +60,7 @@ class BaseLockTest extends CopyFixture {
         build("BY_NAME record Order(String id) {}");
 
         assertRejected(
-                "[LockBaseChanged] shop.Order has \"Discount struct",
+                "[LockBaseChanged] The lock of the base commit has the field Discount in shop.Order, but your wire.lock has lost it",
                 clean("-Awirecord.lock.mode=" + mode, "-Awirecord.lock.base=" + base()),
                 order("BY_NAME record Order(String id) {}"));
     }

@@ -132,7 +132,7 @@ class FirstAdviceTest extends LockFixture {
         assertCompiles(clean(), order("public Long total;"));
 
         assertRejected(
-                "is locked. If it was renamed, write `@KafkaField(name = \"Total\")`",
+                "in version 1. If it was renamed, write `@KafkaField(name = \"Total\")`",
                 clean(),
                 order("@KafkaField(tag = 0) public Long grandTotal;"));
     }
@@ -143,7 +143,7 @@ class FirstAdviceTest extends LockFixture {
         assertCompiles(clean(), declare("shop.SizeResponse", attributes, "int bytes"));
 
         assertRejected(
-                "The handler must keep setting the old field",
+                "The handler must keep setting bytes, because old clients get only that field",
                 clean(),
                 declare("shop.SizeResponse", attributes, "long bytes"));
     }

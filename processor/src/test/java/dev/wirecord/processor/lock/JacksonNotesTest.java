@@ -145,7 +145,7 @@ class JacksonNotesTest extends LockFixture {
     @Test
     void bothWaysOfTheNoteForAJsonNameCompile() throws Exception {
         String record = "record Event(%s boolean isPaid) {}";
-        assertNote("delete the block of a new event", withJackson().compile(event(record.formatted(""), "")));
+        assertNote("take the old name out of the wire lock", withJackson().compile(event(record.formatted(""), "")));
 
         assertCompiles(withJackson(), event(record.formatted("@KafkaField(name = \"Paid\")"), ""));
         Files.writeString(lock(), Files.readString(lock()).replaceFirst("(?s)shop.Event:.*", ""));

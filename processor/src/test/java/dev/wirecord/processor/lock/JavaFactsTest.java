@@ -49,7 +49,7 @@ class JavaFactsTest extends OrderFixture {
             Instant | At | adapter of a
             List<Instant> | List<At> | adapter of a
             Set<Instant> | @(adapter = Micros.class) Set<Instant> | adapter of a
-            Optional<Instant> | @(adapter = Micros.class) Optional<Instant> | adapter of the value of a
+            Optional<Instant> | @(adapter = Micros.class) Optional<Instant> | adapter of a
             Map<Instant, String> | Map<At, String> | adapter of the key of a
             Map<String, Instant> | Map<String, At> | adapter of the value of a
             List<String> | Set<String> | collection of a
@@ -59,7 +59,7 @@ class JavaFactsTest extends OrderFixture {
             Set<Entry> | Map<String, Integer> | collection of a
             double | float | Java type of a
             List<Double> | List<Float> | Java type of a
-            OptionalDouble | Optional<Float> | Java type of the value of a
+            OptionalDouble | Optional<Float> | Java type of a
             Parts | BigDecimal | Java type of a
             Time | LocalDateTime | Java type of a
             Cases | Pay | Java type of a
@@ -121,7 +121,7 @@ class JavaFactsTest extends OrderFixture {
     void theLineThatTheErrorSuggestsOverridesTheCheck(String before, String after) throws IOException {
         release(with(before));
         String log = clean().compile(with(after));
-        Matcher line = Pattern.compile("change the line of shop.Order.A in the wire lock to `(.*)`")
+        Matcher line = Pattern.compile("change the line of shop.Order.A in wire.lock to `(.*)`")
                 .matcher(log);
         assertTrue(line.find(), log);
 

@@ -50,7 +50,7 @@ class LockAdviceTest extends LockFixture {
         assertCompiles(clean(), order("0", "Line line"), source("shop.Line", line.formatted("", "int")));
         JavaFileObject changed =
                 source("shop.Line", line.formatted("@KafkaField(versions = \"1+\") int count,", "long"));
-        assertRejected("The type of cents was changed from int32", clean(), order("0-1", "Line line"), changed);
+        assertRejected("The type of cents was changed from int to long", clean(), order("0-1", "Line line"), changed);
     }
 
     @Test
@@ -70,7 +70,7 @@ class LockAdviceTest extends LockFixture {
         assertRejected("write `versions none` after shop.Order", clean(), order("none", ""));
         editLock("versions 0-2", "versions none");
         assertCompiles(clean(), order("none", ""));
-        assertRejected("delete it to retire the message", clean(), message("shop.Other", "int id"));
+        assertRejected("If you deleted it on purpose, delete its block", clean(), message("shop.Other", "int id"));
         Files.writeString(lock(), lockText().replace("shop.Order: data, versions none, flexible none\n", ""));
         assertCompiles(clean(), message("shop.Other", "int id"));
     }

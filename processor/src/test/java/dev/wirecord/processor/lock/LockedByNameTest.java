@@ -81,7 +81,7 @@ class LockedByNameTest extends LockFixture {
         assertNotes(
                 List.of(
                         TAG_DROPPED,
-                        "[LockBytesChange] n is new and never null, so old values read it as " + value + ", and"),
+                        "[LockBytesChange] n is new and never null, so old values read it as " + value + ". A program"),
                 clean(),
                 source("shop.Order", event + declaration));
     }
@@ -160,7 +160,7 @@ class LockedByNameTest extends LockFixture {
     void aChangedTypeIsAdvisedANewName(String before, String after) throws IOException {
         assertCompiles(clean(), order(before + " total"));
 
-        assertRejected("newTotal` under that new name", clean(), order(after + " total"));
+        assertRejected("newTotal`. Always set both", clean(), order(after + " total"));
     }
 
     @Test

@@ -60,11 +60,12 @@ class LockedCodesTest extends OrderFixture {
     void lateFallbackCoversOnlyNewVersions(String kind) throws IOException {
         release(with("0", kind, "#0 A"));
         release(with("0", kind, "#0 A, ?"));
-        assertRejected("versions 0 were locked without", clean(), with("0", kind, "#0 A, #1 B, ?"));
+        assertRejected("released readers of version 0 reject it", clean(), with("0", kind, "#0 A, #1 B, ?"));
         release(with("0-1", kind, "#0 A, ?"), VERSION_NEW);
-        assertRejected("versions 0 were locked without", clean(), with("0-1", kind, "#0 A, #1 B, ?"));
+        assertRejected("released readers of version 0 reject it", clean(), with("0-1", kind, "#0 A, #1 B, ?"));
         String line = kind.equals("enum") ? "S int8 0+ as enum" : "S struct 0+ keeps-tags as sealed";
-        assertRejected("in the wire lock to `" + line + " fallback 0+`", clean(), with("0-1", kind, "#0 A, #1 B, ?"));
+        assertRejected(
+                "change the field's line to `" + line + " fallback 0+`", clean(), with("0-1", kind, "#0 A, #1 B, ?"));
         editLock(line + " fallback 1+", line + " fallback 0+");
         release(with("0-1", kind, "#0 A, #1 B, ?"), newCode(kind));
     }
@@ -76,7 +77,7 @@ class LockedCodesTest extends OrderFixture {
         String released = Files.readString(lock());
         JavaFileObject added = with("0", kind, "#0 A, #1 B");
         String second = kind.equals("enum") ? "Order.S" : "Optional<Order.S>";
-        assertRejected("add `@KafkaField(versions = \"1+\") " + second + " newS`", clean(), added);
+        assertRejected("If old readers must keep working, see \"New codes\"", clean(), added);
         release(
                 order(
                         "0-1",
@@ -84,7 +85,7 @@ class LockedCodesTest extends OrderFixture {
                         type(kind, "#0 A").replace("S", "T") + type(kind, "#0 A2, #1 B")),
                 VERSION_NEW);
         Files.writeString(lock(), released);
-        assertRejected("add the line `1 = B` to the codes of shop.Order.S", clean(), added);
+        assertRejected("add the line `1 = B` under shop.Order.S", clean(), added);
         editLock("0 = A\n", "0 = A\n    1 = B\n");
         release(added);
     }

@@ -55,7 +55,7 @@ class LockedEventsTest extends LockFixture {
         assertRejected("[Lock", clean(), sealed(placed + paid.replace("int", "long")));
         assertRejected("[Lock", clean(), order(EVENT, "int count"));
         assertNotes(
-                List.of("[LockTagDropped] a is a new tag, but Paid was locked"),
+                List.of("[LockTagDropped] a is a new tagged field, but released programs have no TaggedFields in Paid"),
                 clean(),
                 sealed(placed + paid.replace("cents", "cents, @KafkaField(tag = 0) String a")));
     }
@@ -107,8 +107,8 @@ class LockedEventsTest extends LockFixture {
         String first = "int count, @KafkaField(tag = 0) String a";
         String second = first + ", TaggedFields unknown, @KafkaField(tag = 1) Long b";
         assertCompiles(clean(), order(EVENT, "int count"));
-        assertNotes(List.of("[LockTagDropped] a is a new tag"), clean(), order(EVENT, first));
-        assertNotes(List.of("[LockTagDropped] b is a new tag"), clean(), order(EVENT, second));
+        assertNotes(List.of("[LockTagDropped] a is a new tagged field"), clean(), order(EVENT, first));
+        assertNotes(List.of("[LockTagDropped] b is a new tagged field"), clean(), order(EVENT, second));
         assertCompiles(clean(), order(EVENT, second + ", @KafkaField(tag = 2) Instant c"));
     }
 
@@ -117,7 +117,7 @@ class LockedEventsTest extends LockFixture {
         String components = "@KafkaField(tag = 0) Part part, TaggedFields unknown";
         assertCompiles(clean(), order(EVENT, components, "record Part() {}"));
         assertNotes(
-                List.of("[LockTagDropped] a is a new tag, but Part was locked"),
+                List.of("[LockTagDropped] a is a new tagged field, but released programs have no TaggedFields in Part"),
                 clean(),
                 order(EVENT, components, "record Part(@KafkaField(tag = 0) String a) {}"));
     }

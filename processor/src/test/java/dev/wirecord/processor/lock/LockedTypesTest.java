@@ -96,7 +96,7 @@ class LockedTypesTest extends OrderFixture {
             delimiter = '|',
             value = {
                 "Instant | long | Duration | meaning of c was changed from epoch-millis",
-                "Optional<Instant> | OptionalLong | Optional<Duration> | meaning of the value of c",
+                "Optional<Instant> | OptionalLong | Optional<Duration> | meaning of c was changed from epoch-millis",
                 "Status | byte | Size | Code 0 (NEW) of c is locked",
                 "@(absent = \"-1\") OptionalInt | @(defaultValue = \"-1\") int | @(absent = \"0\") OptionalInt | absent value of c was changed from -1",
                 "@(absent = \"0\") Optional<Size> | byte | Size | absent value of c was changed from 0",
@@ -115,25 +115,26 @@ class LockedTypesTest extends OrderFixture {
     @CsvSource(
             delimiter = '|',
             value = {
-                "Map<String, Integer> | Map<Long, Integer> | type of the key of a",
-                "Map<String, String> | Map<String, Optional<String>> | nullable range of the value of a",
-                "Map<String, OptionalInt> | Map<String, OptionalLong> | type of the value of the value of a",
-                "List<Count> | Map<Long, Long> | layout of a",
-                "Count | BigDecimal | layout of a",
+                "Map<String, Integer> | Map<Long, Integer> | type of the key of a was changed from String to long | Map<Long, Integer>",
+                "Map<String, String> | Map<String, Optional<String>> | nullable range of the value of a | Map<String, Optional<String>>",
+                "Map<String, OptionalInt> | Map<String, OptionalLong> | type of the value of a was changed from int to long | Map<String, OptionalLong>",
+                "List<Count> | Map<Long, Long> | layout of a | Map<Long, Long>",
+                "Count | BigDecimal | layout of a | Optional<BigDecimal>",
             })
-    void syntheticStructsAreReplacedAsAWhole(String before, String after, String error) throws IOException {
+    void syntheticStructsAreReplacedAsAWhole(String before, String after, String error, String second)
+            throws IOException {
         release(with(before + " a"));
         String log = clean().compile(with(after + " a"));
         assertTrue(log.contains(error) && log.contains("1 error"), log);
-        assertTrue(log.contains("also add `@KafkaField(versions = \"1+\") " + after + " newA`"), log);
-        release(order("0-1", before + " a, @(versions = \"1+\") " + after + " newA", TYPES), VERSION_NEW);
+        assertTrue(log.contains("and add `@KafkaField(versions = \"1+\") " + second + " newA`"), log);
+        release(order("0-1", before + " a, @(versions = \"1+\") " + second + " newA", TYPES), VERSION_NEW);
     }
 
     @Test
     void fieldsWithoutADefaultGetTheirOwnAdvice() throws IOException {
         release(with("Pay a, Size b"));
         assertRejected("every version needs it", clean(), with("Size b"));
-        assertRejected("also add `@KafkaField(versions = \"1+\") int newA`", clean(), with("int a, Size b"));
+        assertRejected("and add `@KafkaField(versions = \"1+\") int newA`", clean(), with("int a, Size b"));
         assertRejected("Retired(@KafkaField(after = \"a\", defaultValue = \"1\") byte b)", clean(), with("Pay a"));
         release(
                 order(

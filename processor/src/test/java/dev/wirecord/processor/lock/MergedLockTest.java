@@ -74,7 +74,7 @@ class MergedLockTest extends OrderFixture {
         assertRejected("[LockConflict] Line 5 of wire.lock is a merge conflict marker", clean(), MERGED);
 
         Files.writeString(lock(), released);
-        assertRejected("[LockFieldNew] weight is new, but versions 0-1 are locked without it", clean(), MERGED);
+        assertRejected("[LockFieldNew] weight is new, but released programs use version 1 without it", clean(), MERGED);
 
         JavaFileObject fixed = request("0-2", DISCOUNT + BASE + WEIGHT.replace("1+", "2+"));
         assertEquals(

@@ -154,7 +154,7 @@ class OverridesTest extends CopyFixture {
     void theAdviceForARenumberedFieldPassesWithoutALine() throws IOException {
         JavaFileObject merged = merge("(FROM2 int a) {}", "(FROM2 int b, FROM3 int a) {}");
         Files.writeString(folder.resolve("base.overrides"), "# rules 2\n");
-        assertRejected("give A its old tag or versions, and B new ones. Restore the lock", mode("strict"), merged);
+        assertRejected("give A its old tag or versions, and B new ones. Run `git checkout", mode("strict"), merged);
 
         JavaFileObject fixed = source("@KafkaEvent(versions = \"1-3\") record Order(FROM3 int b, FROM2 int a) {}");
         Files.writeString(lock(), Files.readString(folder.resolve("base")));
@@ -165,8 +165,9 @@ class OverridesTest extends CopyFixture {
     @Test
     void aRenumberedFieldIsANoteUnlessTheScriptRequestsItsRule() throws IOException {
         JavaFileObject merged = merge("(TAG0 int a) {}", "(TAG0 int b, TAG1 int a) {}");
-        List<String> note = List.of("[LockBaseChanged] shop.Order has \"A int32 1+ tag 0\" in the base lock, but the"
-                + " wire lock now has \"A int32 1+ tag 1\", and reads its old values as \"B int32 1+ tag 0\"");
+        List<String> note = List.of(
+                "[LockBaseChanged] The lock of the base commit has \"A int32 1+ tag 0\" in shop.Order,"
+                        + " but your wire.lock has \"A int32 1+ tag 1\", and reads its old values as \"B int32 1+ tag 0\"");
         assertNotes(note, mode("check"), merged);
         assertNotes(note, mode("strict"), merged);
 

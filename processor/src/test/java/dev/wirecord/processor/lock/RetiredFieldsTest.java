@@ -67,7 +67,9 @@ class RetiredFieldsTest extends OrderFixture {
     void retiredFieldCannotBeChangedOrDeleted() throws IOException {
         retireTip();
         assertRejected(
-                "The type of Retired.tip was changed from int32", clean(), retiring(DISCOUNT, "@(tag = 1) long tip"));
+                "The type of Retired.tip was changed from int to long",
+                clean(),
+                retiring(DISCOUNT, "@(tag = 1) long tip"));
         assertRejected("[LockFieldGone]", clean(), order("0", DISCOUNT, ""));
     }
 

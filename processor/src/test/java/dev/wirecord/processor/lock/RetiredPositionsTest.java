@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RetiredPositionsTest extends OrderFixture {
 
     private static final String RETIRED = "[LockBytesChange] Retired.fax is retired, so it is written as its default";
+    private static final String RETIRED_AS_NULL =
+            "[LockBytesChange] Retired.fax is retired, so released programs read it as null";
     private static final String TYPES = """
             record Part(@(defaultValue = "9") byte a, List<Inner> b, @(tag = 0) int c) {}
             record Inner(@(nullable = "0+") Leaf leaf) {}
@@ -33,7 +35,7 @@ class RetiredPositionsTest extends OrderFixture {
     void eventHasTheSpecifiedBytes() throws Exception {
         release(event("int id, String fax, int count", ""));
         MessageCodec<Object> codec =
-                release(event("int id, int count", retired("@(after = 'id') String fax")), RETIRED);
+                release(event("int id, int count", retired("@(after = 'id') String fax")), RETIRED_AS_NULL);
 
         assertEquals(
                 "Order[id=7, count=2]",
@@ -63,7 +65,7 @@ class RetiredPositionsTest extends OrderFixture {
         MessageCodec<Object> old = release(order("0", "byte id, " + field + ", byte count", TYPES));
         MessageCodec<Object> codec = release(
                 order("0", "byte id, byte count", TYPES + retired(field.replace("name = 'Fax'", "after = 'id'"))),
-                RETIRED);
+                field.contains("'null'") ? RETIRED_AS_NULL : RETIRED);
 
         assertRewrites(old, "0000 07" + stored + "02 00", "0000 07" + stored + "02 00");
         assertRewrites(codec, "0000 07" + stored + "02 00", "0000 07" + written + "02 00");

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Problems of schemas say what to write in a schema, and not in an annotation. */
 class SchemaWordsTest {
 
+    private static final String UNDO = " If the field is already released, undo your edit instead.";
+
     @TempDir
     private Path folder;
 
@@ -50,9 +52,9 @@ class SchemaWordsTest {
                 "[FlexibleOverrideType] Rule1.json:11: field G: `flexibleVersions` applies only to a field of "
                         + "strings or bytes, " + "but g is an int. Remove `flexibleVersions`.",
                 "[TagMissing] Rule1.json:5: field B: A field that is tagged in versions 2+ requires `tag`. "
-                        + "Restore the released attributes, or for a new field add `\"tag\": 1`.",
-                "[TagBeforeFlexible] Rule1.json:12: field H: Tagged fields require flexible versions, which start at 2 in Rule, "
-                        + "but `taggedVersions` starts at 1. "
+                        + "For a new field, add `\"tag\": 1`." + UNDO,
+                "[TagBeforeFlexible] Rule1.json:12: field H: h is tagged from version 1, "
+                        + "but Rule is flexible only from version 2, and only flexible versions have tags. "
                         + "For a new field, write `\"versions\": \"2+\"` and `\"taggedVersions\": \"2+\"`. "
                         + "For a released untagged field, raise Rule to \"0-5\" and write "
                         + "`\"versions\": \"0+\"` and `\"taggedVersions\": \"5+\"`.",
@@ -61,10 +63,10 @@ class SchemaWordsTest {
                         + "also wrap it in a nullable struct.",
                 "[DefaultNull] Rule1.json:6: field C: c is null by default, so it must be nullable in all of "
                         + "its versions, 0+, but `nullableVersions` was \"none\". "
-                        + "Restore the released attributes, or for a new field write `\"nullableVersions\": \"0+\"`.",
+                        + "For a new field, write `\"nullableVersions\": \"0+\"`." + UNDO,
                 "[DefaultUnreadable] Rule1.json:7: field D: \"one\" is not a valid default for d: an int32 is a number from "
                         + "-2147483648 to 2147483647, decimal or 0x hex. "
-                        + "Restore the released default, or for a new field correct or remove `default`.");
+                        + "For a new field, correct or remove `default`." + UNDO);
     }
 
     @Test

@@ -46,6 +46,6 @@ class ReleasedEventsTest extends ReleasedValuesContract {
         String errors = errorsAfterEdit(
                 project, "Booking.java", "@KafkaField(tag = 0) Integer points", "@KafkaField(tag = 0) String owner");
 
-        assertTrue(errors.contains("[LockFieldGone]") && errors.contains("Points"), errors);
+        assertTrue(errors.contains("[LockFieldGone] points was removed"), errors);
     }
 }
