@@ -380,6 +380,43 @@ class AppliedAdviceTest extends OrderFixture {
         assertTrue(note.contains("released programs read it as null"), note);
     }
 
+    @ParameterizedTest
+    @CsvSource({"BY_POSITION, @(tag = 0)", "BY_NAME, ''"})
+    void noteAboutNullMakesStoredValuesReadable(Kind kind, String annotation) throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(kind, "int id").file());
+        String released = Files.readString(lock());
+        EditedOrder order = new EditedOrder(kind, "int id; " + annotation + " List<String> labels");
+        order.declare("public Order { labels = List.copyOf(labels); }");
+
+        String note = note("[LockNullNew]", order);
+        if (note.contains("undo this build's change to wire.lock")) {
+            Files.writeString(lock(), released);
+        }
+        order.paste(note);
+
+        MessageCodec<Object> now = compile(order.file());
+        assertEquals("Order[id=1, labels=[]]", pass(create(old, 1), old, now).toString());
+        assertEquals("Order[id=1]", pass(create(now, 1, List.of("a")), now, old).toString());
+    }
+
+    @Test
+    void renamedEventKeepsItsValuesAndTheNameInItsTypeHeader() throws Exception {
+        String source = "@KafkaEvent(byName = true%s) public record %s(int qty) {}";
+        Workspace first = clean();
+        assertCompiles(first, Sources.source("shop.Purchase", source.formatted("", "Purchase")));
+        MessageCodec<Object> old = CopyFixture.codec(first.classLoader(), "shop.Purchase");
+        String error = errors(clean().compile(Sources.source("shop.Order", source.formatted("", "Order"))))
+                .get(0);
+
+        assertTrue(error.contains("rename its block"), error);
+        editLock("shop.Purchase:", "shop.Order:");
+        MessageCodec<Object> now = compile(Sources.source(
+                "shop.Order", source.formatted(", " + Page.code(error).get(0), "Order")));
+
+        assertEquals("Purchase", now.schema().name());
+        assertEquals("Order[qty=3]", pass(create(old, 3), old, now).toString());
+    }
+
     @Test
     void deletingTheBlockIsOfferedOnlyForAnUnreleasedMessage() throws Exception {
         MessageCodec<Object> old = compile(new EditedOrder(BY_POSITION, "int price; int qty").file());
@@ -389,6 +426,7 @@ class AppliedAdviceTest extends OrderFixture {
 
         assertTrue(advice.contains("delete its block"), advice);
         assertTrue(advice.contains("values that are already stored may then be misread"), advice);
+        assertTrue(namedSection(advice).contains("Never delete the block of a released message"), advice);
         Files.delete(lock());
         assertEquals(
                 "Order[qty=1999, price=3]",

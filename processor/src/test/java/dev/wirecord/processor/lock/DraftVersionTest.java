@@ -155,4 +155,12 @@ class DraftVersionTest extends LockFixture {
         assertNotes(notes, clean(), declare("shop.Order", type + STABLE, fields("long")));
         assertRejected("[LockFieldChanged]", clean(), declare("shop.Order", type + DRAFT, fields("int")));
     }
+
+    @Test
+    void aNoteAboutALockedFieldIsNotRepeatedAsAChangeOfTheDraft() throws IOException {
+        assertCompiles(clean(), OrderFixture.order("0-1", true, "long at", ""));
+
+        // The note advises a field in the next version, which is another one after the draft.
+        assertNotes(List.of(MEANING), clean(), OrderFixture.order("0-1", true, "Instant at", ""));
+    }
 }

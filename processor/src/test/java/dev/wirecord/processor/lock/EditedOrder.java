@@ -47,6 +47,7 @@ final class EditedOrder {
     private final Kind kind;
     private final Map<String, String> components = new LinkedHashMap<>();
     private final List<String> retired = new ArrayList<>();
+    private String members = "";
     private Versions versions;
 
     /** Creates the record from components that are separated by semicolons. */
@@ -59,6 +60,11 @@ final class EditedOrder {
     /** Adds a component, or replaces the one with its name. */
     void put(String component) {
         components.put(name(component), component);
+    }
+
+    /** Adds a member to the body of the record. */
+    void declare(String member) {
+        members += member;
     }
 
     /** Returns the source of a component, or an empty string if there is none with that name. */
@@ -96,6 +102,6 @@ final class EditedOrder {
     JavaFileObject file() {
         String nested = retired.isEmpty() ? "" : "@KafkaRetired record Retired(" + String.join(", ", retired) + ") {}";
         return OrderFixture.withAnnotation(
-                kind.annotation.formatted(versions), String.join(", ", components.values()), nested + TYPES);
+                kind.annotation.formatted(versions), String.join(", ", components.values()), members + nested + TYPES);
     }
 }
