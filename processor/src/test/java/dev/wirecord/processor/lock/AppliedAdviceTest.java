@@ -19,10 +19,13 @@ import dev.wirecord.processor.fixture.Sources;
 import dev.wirecord.processor.fixture.Workspace;
 import dev.wirecord.processor.lock.EditedOrder.Kind;
 import dev.wirecord.support.Page;
+import dev.wirecord.type.TaggedFields;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -450,6 +453,154 @@ class AppliedAdviceTest extends OrderFixture {
         edit(order("0-1", "long id", ""));
     }
 
+    @Test
+    void tagBeforeTheFlexibleVersionsStartsLaterOrInANewVersion() throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(RESPONSE, "int qty").file());
+        String released = Files.readString(lock());
+
+        List<String> forNew = Page.code(error(RESPONSE, "int qty; @(versions = '1+', tag = 0) int limit"));
+        MessageCodec<Object> added =
+                compile(new EditedOrder(RESPONSE, "int qty; @(tag = 0, " + forNew.get(0) + ") int limit").file());
+        assertEquals("Order[qty=3, limit=0]", pass(create(old, 3), old, added).toString());
+        assertEquals("Order[qty=3]", pass(create(added, 3, 9), added, old).toString());
+
+        Files.writeString(lock(), released);
+        String error = error(RESPONSE, "@(versions = '1+', tag = 0) int qty");
+        assertTrue(error.contains("For a released untagged field, raise Order to \"1-3\""), error);
+        String attributes = String.join(", ", Page.code(error.replaceFirst(".*For a released", "")));
+        EditedOrder order = new EditedOrder(RESPONSE, "@(tag = 0, " + attributes + ") int qty");
+        order.addVersion();
+        MessageCodec<Object> tagged = compile(order.file());
+        assertEquals("Order[qty=3]", pass(create(old, 3), old, tagged).toString());
+        assertEquals("Order[qty=3]", pass(create(tagged, 3), tagged, old).toString());
+        assertEquals("Order[qty=3]", pass(create(tagged, 3), tagged, tagged).toString());
+    }
+
+    @Test
+    void fieldBeyondTheLastVersionIsEncodedOnceThatVersionExists() throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(BY_POSITION, "int qty").file());
+        EditedOrder order = new EditedOrder(BY_POSITION, "int qty; @(versions = '2+') int limit");
+
+        order.paste(diagnostic("[VersionsOutsideMessage]", clean("-proc:only"), order));
+
+        MessageCodec<Object> now = compile(order.file());
+        assertEquals("Order[qty=3, limit=0]", pass(create(old, 3), old, now).toString());
+        assertEquals("Order[qty=3]", pass(create(now, 3, 0), now, old).toString());
+        assertEquals("Order[qty=3, limit=9]", pass(create(now, 3, 9), now, now).toString());
+    }
+
+    @Test
+    void sealedFieldOfAReleasedClassicMessageStartsInAFlexibleVersion() throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(Kind.CLASSIC, "int qty").file());
+        String payment = "sealed interface Payment { #0 record Cash() implements Payment {} }";
+        EditedOrder order = new EditedOrder(Kind.CLASSIC, "int qty; Payment payment");
+        order.declare(payment);
+        List<String> advice = Page.code(error(order).replaceFirst(".*Otherwise add the field as an Optional", ""));
+
+        MessageCodec<Object> now = compile(withAnnotation(
+                "@KafkaMessage(type = MessageType.DATA, " + advice.get(1) + ")",
+                "int qty, @(" + advice.get(0) + ") Optional<Payment> payment",
+                payment));
+
+        Object read = pass(create(old, 3), old, now);
+        assertEquals("Order[qty=3, payment=Optional.empty]", read.toString());
+        assertEquals("Order[qty=3]", pass(read, now, old).toString());
+    }
+
+    @Test
+    void taggedFieldsKeepWhatOnlyLaterReleasesAdd() throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(BY_NAME, "int qty").file());
+        EditedOrder order = new EditedOrder(BY_NAME, "int qty; String coupon");
+
+        order.paste(note(TAG_DROPPED, order));
+
+        MessageCodec<Object> now = compile(order.file());
+        order.put("String gift");
+        MessageCodec<Object> later = compile(order.file());
+        Object value = create(later, 3, "A", TaggedFields.EMPTY, "tea");
+        assertEquals(value, pass(pass(value, later, now), now, later));
+        assertNull(components(pass(pass(value, later, old), old, later)).get("coupon"));
+    }
+
+    @Test
+    void newPrimitiveReadsAsZeroAndChangesTheBytesOfARewrite() throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(BY_NAME, "int qty").file());
+        EditedOrder order = new EditedOrder(BY_NAME, "int qty; int limit");
+
+        String note = note("[LockBytesChange]", order);
+
+        MessageCodec<Object> now = compile(order.file());
+        byte[] stored = old.encodeWithVersion(create(old, 3), 1);
+        assertTrue(note.contains("old values read it as 0"), note);
+        assertEquals("Order[qty=3, limit=0]", now.decodeWithVersion(stored).toString());
+        assertFalse(Arrays.equals(stored, now.encodeWithVersion(now.decodeWithVersion(stored), 1)));
+    }
+
+    @Test
+    void restoringARemovedFieldBringsBackItsValuesAndPassesCi() throws Exception {
+        EditedOrder complete = new EditedOrder(BY_NAME, "int qty; String coupon");
+        MessageCodec<Object> old = compile(complete.file());
+        Object stored = create(old, 3, "A");
+        String[] ci = ciAgainstTheCurrentLock();
+        EditedOrder removed = new EditedOrder(BY_NAME, "int qty");
+
+        assertTrue(note("[LockFieldRemoved]", removed).contains("Restore it"));
+        assertTrue(diagnostic("[LockBaseRemoved]", clean(ci), removed).contains("restore it and keep both"));
+        complete.put("Long couponId");
+
+        assertEquals(
+                "Order[qty=3, coupon=A, couponId=null]",
+                pass(stored, old, compile(complete.file())).toString());
+        assertCompiles(clean(ci), complete.file());
+    }
+
+    @Test
+    void checkingOutTheBaseLockLeadsToAnEditThatKeepsTheValues() throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(BY_POSITION, "int qty; @(tag = 0) String coupon").file());
+        String base = Files.readString(lock());
+        String[] ci = ciAgainstTheCurrentLock();
+        EditedOrder reverted = new EditedOrder(BY_POSITION, "int qty");
+        Files.delete(lock());
+        compile(reverted.file());
+        assertTrue(diagnostic("[LockBaseChanged]", clean(ci), reverted).contains("`git checkout <base commit> --"));
+
+        Files.writeString(lock(), base);
+        reverted.paste(firstAlternative(error(reverted)));
+
+        MessageCodec<Object> now = compile(reverted.file());
+        assertEquals("Order[qty=3]", pass(create(old, 3, "A"), old, now).toString());
+        assertEquals("Order[qty=3, coupon=null]", pass(create(now, 3), now, old).toString());
+        assertCompiles(clean(ci), reverted.file());
+    }
+
+    @Test
+    void keepingTheStoredNameKeepsTheValueAndMatchingJsonLosesIt() throws Exception {
+        String event = "@KafkaEvent(byName = true) public record Order(%s boolean isPaid) {}";
+        JavaFileObject jackson =
+                Sources.source("com.fasterxml.jackson.annotation.JsonProperty", "public @interface JsonProperty {}");
+        Workspace first = clean();
+        String log = first.compile(Sources.source("shop.Order", event.formatted("")), jackson);
+        List<String> advice = Page.matches("write `(@KafkaField.+?)`", log);
+        MessageCodec<Object> old = codec(first);
+
+        MessageCodec<Object> kept = compile(Sources.source("shop.Order", event.formatted(advice.get(0))));
+        assertEquals("Order[isPaid=true]", pass(create(old, true), old, kept).toString());
+        assertEquals("Order[isPaid=true]", pass(create(kept, true), kept, old).toString());
+
+        assertTrue(log.contains("but only if no values are stored yet, and take the old name out"), log);
+        Files.delete(lock());
+        MessageCodec<Object> renamed = compile(Sources.source("shop.Order", event.formatted(advice.get(1))));
+        assertEquals(
+                "Order[isPaid=false]", pass(create(old, true), old, renamed).toString());
+    }
+
+    /** Writes the files of the CI script, and returns its compiler options. */
+    private String[] ciAgainstTheCurrentLock() throws IOException {
+        Path base = Files.copy(lock(), folder.resolve("wire.lock.base"));
+        Files.writeString(folder.resolve("wire.lock.base.overrides"), "# rules 2\n");
+        return new String[] {"-proc:only", "-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + base};
+    }
+
     /** A compiled release, with the program of a {@link TypeChange}. */
     private record Release(MessageCodec<Object> codec, Class<?> program) {
 
@@ -585,9 +736,12 @@ class AppliedAdviceTest extends OrderFixture {
     }
 
     private String note(String id, EditedOrder order) throws IOException {
-        String log = clean("-proc:only").compile(order.file());
-        assertTrue(log.contains("Note: " + id), log);
-        return log.lines().filter(line -> line.contains(id)).findFirst().orElseThrow();
+        return diagnostic("Note: " + id, clean("-proc:only"), order);
+    }
+
+    private static String diagnostic(String start, Workspace workspace, EditedOrder order) {
+        String log = workspace.compile(order.file());
+        return log.lines().filter(line -> line.contains(start)).findFirst().orElseThrow(() -> new AssertionError(log));
     }
 
     private static Object create(MessageCodec<Object> codec, Object... components) throws ReflectiveOperationException {
