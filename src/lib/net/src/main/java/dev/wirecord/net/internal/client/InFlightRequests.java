@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Separate threads write, read and enforce the request timeout, so a slow broker never blocks a caller. On an idle
  * connection the caller writes a small request itself, because a thread switch costs as much as a local round trip.
+ *
+ * <p>Each thread's loop calls a method for its work. A local variable of the loop itself would keep the last request or
+ * response in memory while the thread waits, because the JVM need not clear a variable that is out of scope.
  */
 public final class InFlightRequests {
 
@@ -208,23 +211,27 @@ public final class InFlightRequests {
     }
 
     private void writeRequests() throws IOException, InterruptedException {
-        for (List<Exchange> next = takeUnsent(); !next.isEmpty(); next = takeUnsent()) {
-            int written = 0;
-            while (written < next.size()) {
-                WriteGate current = gate;
-                int count = next.size() - written;
-                if (current != null) {
-                    count = current.awaitCapacity(next.subList(written, next.size()), unconfirmed, clock);
-                }
-                try {
-                    write(next.subList(written, written + count));
-                } catch (IOException e) {
-                    // The reader ends the connection, after the responses that arrived before the server closed it.
-                    sleep(config.requestTimeout().toNanos());
-                    throw e;
-                }
-                written += count;
+        while (awaitUnsent()) {
+            writeBatch(takeUnsent());
+        }
+    }
+
+    private void writeBatch(List<Exchange> batch) throws IOException, InterruptedException {
+        int written = 0;
+        while (written < batch.size()) {
+            WriteGate current = gate;
+            int count = batch.size() - written;
+            if (current != null) {
+                count = current.awaitCapacity(batch.subList(written, batch.size()), unconfirmed, clock);
             }
+            try {
+                write(batch.subList(written, written + count));
+            } catch (IOException e) {
+                // The reader ends the connection, after the responses that arrived before the server closed it.
+                sleep(config.requestTimeout().toNanos());
+                throw e;
+            }
+            written += count;
         }
     }
 
@@ -275,11 +282,15 @@ public final class InFlightRequests {
         }
     }
 
-    /** Waits for queued requests; returns none if the connection is closed. */
-    private synchronized List<Exchange> takeUnsent() throws InterruptedException {
+    /** Waits for queued requests, and returns false if the connection is closed. */
+    private synchronized boolean awaitUnsent() throws InterruptedException {
         while (unsent.isEmpty() && failure == null) {
             wait();
         }
+        return failure == null;
+    }
+
+    private synchronized List<Exchange> takeUnsent() {
         List<Exchange> taken = unsent;
         unsent = new ArrayList<>();
         return taken;
@@ -289,19 +300,24 @@ public final class InFlightRequests {
         FrameInput frames = FrameInput.responses(transport.in());
         while (frames.next(LIMITS)) {
             errors.responseReceived();
-            ByteBuffer frame = frames.whole();
-            Exchange exchange = conversation.response(frame);
-            conversation.answer(exchange, frame);
-            int throttleMs = throttleTimes.millis(exchange.id(), frame);
-            if (throttleMs > 0) {
-                clock.pause(TimeUnit.MILLISECONDS.toNanos(throttleMs));
-            }
-            if (gate != null) {
-                unconfirmed.confirm(exchange);
-            }
-            remove(exchange).ifPresent(call -> call.complete(frame));
+            receive(frames.whole(), throttleTimes);
         }
         end(errors.endOfStream(oldest().isPresent()));
+    }
+
+    private void receive(ByteBuffer frame, ThrottleTimes throttleTimes) {
+        Exchange exchange = conversation.response(frame);
+        // Conversation.answer would store the response in the exchange, which the writer holds until its batch is
+        // written.
+        conversation.abandon(exchange);
+        int throttleMs = throttleTimes.millis(exchange.id(), frame);
+        if (throttleMs > 0) {
+            clock.pause(TimeUnit.MILLISECONDS.toNanos(throttleMs));
+        }
+        if (gate != null) {
+            unconfirmed.confirm(exchange);
+        }
+        remove(exchange).ifPresent(call -> call.complete(frame));
     }
 
     /** Removes a pending call. Returns empty if the connection was closed meanwhile. */
@@ -316,15 +332,21 @@ public final class InFlightRequests {
     private void enforceTimeout(Duration timeout) throws InterruptedException {
         long left = timeout.toNanos();
         while (!ended.await(left + clock.remainingPause(), TimeUnit.NANOSECONDS)) {
-            Optional<Call<?>> oldest = oldest();
-            left = timeout.toNanos()
-                    - oldest.map(call -> clock.at(System.nanoTime()) - call.timeoutStart())
-                            .orElse(0L);
-            if (left <= 0) {
-                end(new SocketTimeoutException(broker + " did not respond to "
-                        + oldest.orElseThrow().request() + " within " + Deadline.seconds(timeout) + "."));
-            }
+            left = checkOldest(timeout);
         }
+    }
+
+    /** Closes the connection if the oldest request has timed out, and returns the nanoseconds until it does. */
+    private long checkOldest(Duration timeout) {
+        Optional<Call<?>> oldest = oldest();
+        long left = timeout.toNanos()
+                - oldest.map(call -> clock.at(System.nanoTime()) - call.timeoutStart())
+                        .orElse(0L);
+        if (left <= 0) {
+            end(new SocketTimeoutException(broker + " did not respond to "
+                    + oldest.orElseThrow().request() + " within " + Deadline.seconds(timeout) + "."));
+        }
+        return left;
     }
 
     private synchronized Optional<Call<?>> oldest() {
