@@ -3,6 +3,7 @@ package dev.wirecord.net;
 import dev.wirecord.net.internal.cluster.BrokerPorts;
 import dev.wirecord.net.internal.cluster.ClusterProbe;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.probe.MockProbe;
 import dev.wirecord.net.internal.probe.MockProbes;
 import dev.wirecord.net.internal.transport.Threads;
@@ -175,7 +176,7 @@ public final class MockBroker implements ScriptedBroker {
 
     private void warn(String message) {
         // Log handlers are user code.
-        lock.runOutside(() -> System.getLogger(MockBroker.class.getName()).log(System.Logger.Level.WARNING, message));
+        lock.runOutside(() -> SafeLogger.of(MockBroker.class).log(System.Logger.Level.WARNING, message));
     }
 
     private void run(int broker) {

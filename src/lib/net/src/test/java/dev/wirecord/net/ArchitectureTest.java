@@ -72,6 +72,18 @@ class ArchitectureTest {
         });
     }
 
+    /** The mock's handlers cannot import it, as the test above requires. */
+    @Test
+    void allCodeThatServesConnectionsLogsThroughSafeLogger() {
+        assertEquals(
+                List.of("SafeLogger"),
+                SOURCES.stream()
+                        .filter(source -> !source.packageName().startsWith(ROOT + ".mock"))
+                        .filter(source -> source.text().contains("getLogger("))
+                        .map(JavaSource::name)
+                        .toList());
+    }
+
     @Test
     void theRootPackageHasOnlyPublicTypes() {
         for (JavaSource source : SOURCES) {

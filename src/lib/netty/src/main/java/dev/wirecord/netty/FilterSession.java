@@ -4,6 +4,7 @@ import dev.wirecord.net.filter.FilterCall;
 import dev.wirecord.net.filter.FilterConnection;
 import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.filter.Response;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FilterSession {
 
-    private static final Logger LOG = System.getLogger(KafkaFilterHandler.class.getName());
+    private static final Logger LOG = SafeLogger.of(KafkaFilterHandler.class);
 
     /** Bounds a graceful close if the client does not read, or the broker does not respond. */
     static final int CLOSE_TIMEOUT_SECONDS = 30;

@@ -1,5 +1,6 @@
 package dev.wirecord.net.filter;
 
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The connection of one client, as the factory of {@link Filter#perConnection} gets it. Thread-safe. */
 public final class ClientConnection {
-    private static final Logger LOG = System.getLogger(ClientConnection.class.getName());
+    private static final Logger LOG = SafeLogger.of(ClientConnection.class);
 
     private volatile @Nullable String principal;
 

@@ -5,6 +5,7 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.RejectedValues;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.relay.RuledUpstream;
 import dev.wirecord.net.internal.relay.SessionEvidence;
 import java.lang.System.Logger;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FilterCall {
 
-    private static final Logger LOG = System.getLogger(FilterCall.class.getName());
+    private static final Logger LOG = SafeLogger.of(FilterCall.class);
 
     /** Clients reconnect after 50 ms, however often the request that follows has failed. */
     private static final int DISCONNECT_BACKOFF_MS = 500;

@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.rule.RequestContext;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
@@ -59,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FilterChain {
 
-    private static final Logger LOG = System.getLogger(FilterChain.class.getName());
+    private static final Logger LOG = SafeLogger.of(FilterChain.class);
 
     /** The default of clients' request.timeout.ms. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);

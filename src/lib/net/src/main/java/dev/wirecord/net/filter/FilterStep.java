@@ -5,6 +5,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.entity.UnsupportedEntityException;
 import dev.wirecord.kafka.ApiVersionsResponse;
 import dev.wirecord.net.internal.VersionLimits;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.relay.RuledUpstream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FilterStep(FilterConnection connection, FilterCall call, int index, boolean isOwn) implements Next {
 
-    private static final Logger LOG = System.getLogger(FilterStep.class.getName());
+    private static final Logger LOG = SafeLogger.of(FilterStep.class);
 
     @Override
     public CompletionStage<Response> send(Request request) {

@@ -13,6 +13,7 @@ import dev.wirecord.kafka.SaslAuthenticateRequestBuilder;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.ProtocolException;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * ApiVersions. It never passes on a SASL request, so no other filter and no broker sees the client's credentials.
  */
 final class SaslTermination implements Filter {
-    private static final Logger LOG = System.getLogger(SaslTermination.class.getName());
+    private static final Logger LOG = SafeLogger.of(SaslTermination.class);
 
     /** The chain hands in one request at a time, and the stages between them order its use by different threads. */
     private final ServerAuthenticator authenticator;

@@ -1,5 +1,6 @@
 package dev.wirecord.net.sasl;
 
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Objects;
@@ -9,7 +10,7 @@ import java.util.function.Supplier;
 
 /** Calls user code that looks up a credential. */
 final class CredentialCallback {
-    private static final Logger LOG = System.getLogger(SaslUsers.class.getName());
+    private static final Logger LOG = SafeLogger.of(SaslUsers.class);
 
     private CredentialCallback() {}
 

@@ -7,6 +7,7 @@ import dev.wirecord.kafka.SaslAuthenticateResponse;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.net.internal.DeferredSaslFailure;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -27,7 +28,7 @@ public final class ClientAuthenticator implements AutoCloseable {
     /** Brokers reject more frequent re-authentication. */
     public static final long MIN_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final Logger LOG = System.getLogger(ClientAuthenticator.class.getName());
+    private static final Logger LOG = SafeLogger.of(ClientAuthenticator.class);
 
     private final SaslClient client;
     private final String broker;

@@ -10,6 +10,7 @@ import dev.wirecord.kafka.SaslAuthenticateResponseBuilder;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.kafka.SaslHandshakeResponseBuilder;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -35,7 +36,7 @@ public final class ServerAuthenticator {
     /** Slows down password guessing. It is the default of a broker's connection.failed.authentication.delay.ms. */
     public static final Duration FAILURE_DELAY = Duration.ofMillis(100);
 
-    private static final Logger LOG = System.getLogger(ServerAuthenticator.class.getName());
+    private static final Logger LOG = SafeLogger.of(ServerAuthenticator.class);
 
     /** A request or raw token, and the connection that it arrived on. Its {@code toString} must reveal no secret. */
     public interface Step {

@@ -11,6 +11,7 @@ import dev.wirecord.net.internal.VersionCap;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.server.Fallback;
 import dev.wirecord.net.internal.server.Feature;
@@ -36,7 +37,7 @@ import java.util.regex.Pattern;
 /** The built-in request handling of one mock broker, which applies after its rules. */
 final class BrokerFallback implements Fallback {
 
-    private static final Logger LOG = System.getLogger(BrokerFallback.class.getName());
+    private static final Logger LOG = SafeLogger.of(BrokerFallback.class);
 
     /** The valid client software names and versions (KIP-511). */
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?");

@@ -6,6 +6,7 @@ import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.limits.RequestSizes;
 import dev.wirecord.net.internal.limits.ResponseSizes;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.FrameInput;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
 
 /** Runs a pipeline on one client's connection: reads its requests, and closes it after the responses that are due. */
 public final class ClientSocket {
-    private static final Logger LOG = System.getLogger(ClientSocket.class.getName());
+    private static final Logger LOG = SafeLogger.of(ClientSocket.class);
 
     /** A half-close looks like a close, so the wait for responses needs a bound: clients' default request.timeout.ms. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(30);

@@ -5,6 +5,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.rule.Rules;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The state shared by all connections of one server, proxy or mock. Thread-safe. */
 public final class Dispatcher {
-    private static final Logger LOG = System.getLogger(Dispatcher.class.getName());
+    private static final Logger LOG = SafeLogger.of(Dispatcher.class);
 
     private final CodecRegistry registry;
     private final ExecutorService threads;

@@ -3,6 +3,7 @@ package dev.wirecord.net.internal.dispatch;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.Redactor;
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -20,7 +21,7 @@ import java.util.function.Consumer;
 
 /** Keeps the latest exchanges of all connections, and passes finished ones to listeners and recordings. Thread-safe. */
 public final class ExchangeLog {
-    private static final Logger LOG = System.getLogger(ExchangeLog.class.getName());
+    private static final Logger LOG = SafeLogger.of(ExchangeLog.class);
     private static final int CLOSE_TIMEOUT_SECONDS = 2;
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);
     private static final int MAX_EXCHANGES = 1000;

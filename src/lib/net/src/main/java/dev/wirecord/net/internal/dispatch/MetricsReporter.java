@@ -2,6 +2,7 @@ package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
 /** Passes the measurements of each finished request to the user's listeners, once. Thread-safe. */
 final class MetricsReporter {
 
-    private static final Logger LOG = System.getLogger(MetricsReporter.class.getName());
+    private static final Logger LOG = SafeLogger.of(MetricsReporter.class);
 
     private final List<Consumer<? super RequestMetrics>> listeners;
 

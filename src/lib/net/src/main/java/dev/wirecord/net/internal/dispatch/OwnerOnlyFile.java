@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.dispatch;
 
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.System.Logger;
@@ -19,7 +20,7 @@ import java.util.Set;
 /** Opens files that only their owner can access, where the file system has POSIX permissions or ACLs. */
 final class OwnerOnlyFile {
 
-    private static final Logger LOG = System.getLogger(OwnerOnlyFile.class.getName());
+    private static final Logger LOG = SafeLogger.of(OwnerOnlyFile.class);
 
     private static final Set<PosixFilePermission> OWNER_ONLY =
             Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);

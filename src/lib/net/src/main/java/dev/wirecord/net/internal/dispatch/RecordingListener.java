@@ -3,6 +3,7 @@ package dev.wirecord.net.internal.dispatch;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.RecordingWriter;
 import dev.wirecord.conversation.Redactor;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.transport.Transport;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.function.Consumer;
 /** Writes exchanges to a file until it is closed, or the file cannot be written. Clients never notice. */
 final class RecordingListener implements Consumer<Exchange>, Closeable {
 
-    private static final Logger LOG = System.getLogger(RecordingListener.class.getName());
+    private static final Logger LOG = SafeLogger.of(RecordingListener.class);
 
     private final Path file;
     private final RecordingWriter writer;

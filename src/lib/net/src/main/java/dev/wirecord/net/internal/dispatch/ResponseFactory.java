@@ -17,6 +17,7 @@ import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.limits.ThrottledLog;
 import dev.wirecord.schema.MessageSchema;
 import java.lang.System.Logger;
@@ -30,7 +31,7 @@ import java.util.function.UnaryOperator;
 
 /** Creates, changes and encodes responses with the codecs of one registry. Thread-safe. */
 public final class ResponseFactory {
-    private static final Logger LOG = System.getLogger(ResponseFactory.class.getName());
+    private static final Logger LOG = SafeLogger.of(ResponseFactory.class);
 
     private final ThrottledLog log = new ThrottledLog(ResponseFactory.class, Duration.ofMinutes(1));
     private final CodecRegistry registry;

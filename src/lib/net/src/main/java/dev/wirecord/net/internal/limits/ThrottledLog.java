@@ -36,7 +36,7 @@ public final class ThrottledLog {
     }
 
     ThrottledLog(Class<?> owner, Duration interval, LongSupplier nanoTime) {
-        this.logger = System.getLogger(owner.getName());
+        this.logger = SafeLogger.of(owner);
         this.intervalNanos = interval.toNanos();
         this.nanoTime = nanoTime;
     }

@@ -16,6 +16,7 @@ import dev.wirecord.kafka.SaslAuthenticateRequest;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.authentication.ClientAuthenticator;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.sasl.SaslLogin;
 import java.io.EOFException;
 import java.io.IOException;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * that the cluster requires credentials that the proxy does not have.
  */
 final class ClusterDiscovery {
-    private static final Logger LOG = System.getLogger(ClusterDiscovery.class.getName());
+    private static final Logger LOG = SafeLogger.of(ClusterDiscovery.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** The first version that lists fenced brokers (KIP-1073, Kafka 4.0). */

@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.proxy;
 
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.relay.SaslProbe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,7 @@ import java.util.concurrent.Executor;
 
 /** Gives a {@link SaslProbe} access to the broker of a proxied connection, on one of the proxy's threads. */
 record ProbedBroker(UpstreamConnection relayed, Executor threads) implements SaslProbe.Broker {
-    private static final Logger LOG = System.getLogger(ProbedBroker.class.getName());
+    private static final Logger LOG = SafeLogger.of(ProbedBroker.class);
 
     @Override
     public String address() {

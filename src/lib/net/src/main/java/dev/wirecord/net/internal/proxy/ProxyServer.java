@@ -3,6 +3,7 @@ package dev.wirecord.net.internal.proxy;
 import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.net.internal.dispatch.ClientSocket;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.relay.SaslProbe;
 import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.transport.ConnectionLimits;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Owns the ports and connections of a proxy. Thread-safe. */
 public final class ProxyServer {
-    private static final Logger LOG = System.getLogger(ProxyServer.class.getName());
+    private static final Logger LOG = SafeLogger.of(ProxyServer.class);
     private static final int DRAIN_POLL_MS = 10;
 
     /** How long a connection must be quiet to count as drained, if its client does not close it. */

@@ -12,6 +12,7 @@ import dev.wirecord.net.internal.dispatch.PipelineRequest;
 import dev.wirecord.net.internal.dispatch.PipelineResponse;
 import dev.wirecord.net.internal.dispatch.ResponseFactory;
 import dev.wirecord.net.internal.dispatch.RuleChain;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.relay.SaslDetector;
 import dev.wirecord.net.internal.relay.SaslProbe;
 import dev.wirecord.net.internal.relay.SessionEvidence;
@@ -31,7 +32,7 @@ import java.util.concurrent.CompletionStage;
 
 /** The terminal of a proxy's pipeline: forwards requests to a broker, and reads its responses on a second thread. */
 final class Upstream implements RuleChain.Terminal, FilterStage.Broker {
-    private static final Logger LOG = System.getLogger(Upstream.class.getName());
+    private static final Logger LOG = SafeLogger.of(Upstream.class);
 
     /** Larger responses are streamed, unless something needs all of them. */
     private static final int MAX_BUFFERED_BYTES = 1 << 16;

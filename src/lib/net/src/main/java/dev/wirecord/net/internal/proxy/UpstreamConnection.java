@@ -5,6 +5,7 @@ import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Dialer;
 import dev.wirecord.net.internal.transport.Endpoint;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection to the first working one of a port's upstream addresses. One thread connects, and any may close. */
 final class UpstreamConnection implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(UpstreamConnection.class.getName());
+    private static final Logger LOG = SafeLogger.of(UpstreamConnection.class);
     private static final String CLIENT_ID = "wirecord-proxy";
     private static final Duration LAST_CANDIDATE_TIMEOUT = Duration.ofSeconds(30);
 

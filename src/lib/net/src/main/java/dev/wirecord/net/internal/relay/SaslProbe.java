@@ -4,6 +4,7 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * KafkaRelay} whose bootstrap has a handler sends no probe.
  */
 public final class SaslProbe {
-    private static final Logger LOG = System.getLogger(SaslProbe.class.getName());
+    private static final Logger LOG = SafeLogger.of(SaslProbe.class);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

@@ -2,6 +2,7 @@ package dev.wirecord.net.internal.server;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.schema.Versions;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ public final class RejectionLog {
         String request = registry.api(rejected.apiKey()).map(Api::name).orElse("API " + rejected.apiKey()) + " v"
                 + rejected.apiVersion();
         if (isNew(request)) {
-            System.getLogger(RejectionLog.class.getName())
+            SafeLogger.of(RejectionLog.class)
                     .log(
                             Level.WARNING,
                             "Rejected " + request + " and closed the connection: the mock "

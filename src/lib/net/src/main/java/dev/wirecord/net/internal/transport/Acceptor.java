@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.transport;
 
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Listens on a port, serves each connection on its own thread, and enforces {@code maxConnections} and {@code idleTimeout}. */
 public final class Acceptor {
-    private static final Logger LOG = System.getLogger(Acceptor.class.getName());
+    private static final Logger LOG = SafeLogger.of(Acceptor.class);
     private static final int CLOSE_TIMEOUT_MS = 1000;
     private static final int BACKOFF_MS = 200;
     private static final int IDLE_CHECK_MS = 100;
@@ -86,7 +87,7 @@ public final class Acceptor {
                 admit(server.accept());
             } catch (SocketTimeoutException e) {
                 // It is time for the next idle check.
-            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            } catch (IOException | RuntimeException | Error e) {
                 // Such as too many open files or threads, which other connections may release.
                 if (!server.isClosed()) {
                     backOff(e);
@@ -118,7 +119,7 @@ public final class Acceptor {
         Transport client;
         try {
             client = listener.wrap(socket);
-        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+        } catch (IOException | RuntimeException | Error e) {
             Transport.close(socket);
             throw e;
         }
@@ -131,7 +132,7 @@ public final class Acceptor {
             client.onClose(listener.connections()::release);
             clients.add(client);
             threads.execute(() -> serve(client));
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
+        } catch (RuntimeException | Error e) {
             clients.remove(client);
             client.close();
             throw e;
@@ -145,7 +146,7 @@ public final class Acceptor {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Error e) {
-            // Logging can need the file descriptor or memory that is lacking, and the port matters more.
+            // Building the message can need the memory that is lacking, and the port matters more.
         }
     }
 

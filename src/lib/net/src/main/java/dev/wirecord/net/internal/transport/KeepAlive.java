@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.transport;
 
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -8,7 +9,7 @@ import java.net.SocketOption;
 
 /** Configures TCP keepalive so that a NAT or load balancer does not drop an idle connection. */
 final class KeepAlive {
-    private static final Logger LOG = System.getLogger(KeepAlive.class.getName());
+    private static final Logger LOG = SafeLogger.of(KeepAlive.class);
 
     /** Any other idle time was set by an administrator, and is kept. */
     private static final int SYSTEM_DEFAULT_IDLE_SECONDS = 7200;

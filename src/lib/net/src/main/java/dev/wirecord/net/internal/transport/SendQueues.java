@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.transport;
 
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -22,7 +23,7 @@ import java.util.Map;
  * comes from Linux's socket tables. On other systems all queues count as empty.
  */
 public final class SendQueues {
-    private static final Logger LOG = System.getLogger(SendQueues.class.getName());
+    private static final Logger LOG = SafeLogger.of(SendQueues.class);
     private static final List<String> TABLES = List.of("/proc/net/tcp", "/proc/net/tcp6");
 
     private record Connection(SocketAddress local, SocketAddress remote) {}

@@ -1,6 +1,7 @@
 package dev.wirecord.net.internal.transport;
 
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.internal.limits.SafeLogger;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,7 @@ import javax.net.ssl.SSLSocket;
 
 /** The byte streams of one connection, with or without TLS. One thread reads, one at a time writes, and any may close. */
 public final class Transport {
-    private static final Logger LOG = System.getLogger(Transport.class.getName());
+    private static final Logger LOG = SafeLogger.of(Transport.class);
     private static final int LINGER_MS = 1000;
 
     /** What ending the output adds to the send queue: the FIN. */
