@@ -9,9 +9,12 @@ import org.jspecify.annotations.Nullable;
  * A reusable writer for encoding to {@code byte[]}, so that a call allocates its result and no scratch buffer.
  *
  * <p>The pool has a fixed number of slots. Unlike a {@code ThreadLocal}, it does not grow with virtual threads or keep a
- * class loader alive. A thread returns to the slot that it used last. If that is taken, by another thread or by an adapter
- * that encodes a nested message, it moves to the first free one, or uses a new writer. Threads that take turns therefore
- * share one buffer. Nothing waits.
+ * class loader alive. Every thread starts at the first slot, and returns to the slot that it used last, so threads that
+ * take turns share one buffer. If that slot is taken, by another thread or by an adapter that encodes a nested message,
+ * the thread searches for a free one, or uses a new writer. Nothing waits.
+ *
+ * <p>The search starts at a slot that the thread's id selects, so concurrent threads settle on separate slots. That
+ * matters because a writer that another core used last costs several cache misses.
  *
  * <p>The pool retains at most 64 buffers of 64 KiB. Larger ones are weakly referenced, so they are reused only until the
  * next garbage collection finds them idle.
@@ -19,6 +22,12 @@ import org.jspecify.annotations.Nullable;
 public final class PooledWriter {
 
     private static final int SLOTS = 64;
+
+    // Odd, so that a search visits every slot. It is about half the pool, so that the second slot of a thread with
+    // nested
+    // calls is not the first slot of the thread with the next id.
+    private static final int SEARCH_STEP = SLOTS / 2 + 1;
+
     private static final int HINTS = 1024;
     private static final int MAX_RETAINED_CAPACITY = 64 * 1024;
 
@@ -31,6 +40,11 @@ public final class PooledWriter {
 
     // By thread id, the slot that was used last. It is only a hint, so it needs no synchronization.
     private static final byte[] LAST_SLOTS = new byte[HINTS];
+
+    static {
+        // All threads start here, but a search might never reach it.
+        POOL[0] = new PooledWriter();
+    }
 
     // AtomicBoolean would initialize VarHandles, which delays a program's first message by milliseconds.
     private final AtomicInteger taken = new AtomicInteger();
@@ -52,14 +66,17 @@ public final class PooledWriter {
     }
 
     private static PooledWriter search() {
-        for (int index = 0; index < SLOTS; index++) {
+        int hint = hintIndex();
+        for (int step = 0; step < SLOTS; step++) {
+            int index = (hint + step * SEARCH_STEP) & (SLOTS - 1);
             PooledWriter slot = POOL[index];
             if (slot == null) {
                 slot = new PooledWriter();
                 POOL[index] = slot;
             }
-            if (slot.tryTake()) {
-                LAST_SLOTS[hintIndex()] = (byte) index;
+            // A search often meets a busy slot, and a read costs much less than a failed compare-and-set.
+            if (slot.taken.get() == 0 && slot.tryTake()) {
+                LAST_SLOTS[hint] = (byte) index;
                 return slot;
             }
         }

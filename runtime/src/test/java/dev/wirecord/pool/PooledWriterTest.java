@@ -8,8 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.io.ByteWriter;
 import dev.wirecord.support.Allocation;
 import java.lang.ref.WeakReference;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -90,7 +94,7 @@ class PooledWriterTest {
     void threadsWithTheSameHintEachKeepAWriter() throws Exception {
         PooledWriter held = PooledWriter.acquire();
         try {
-            List<ByteWriter> others = callWithSameHint(() -> List.of(write(10), write(10)));
+            List<ByteWriter> others = callWithId(Thread.currentThread().getId(), () -> List.of(write(10), write(10)));
 
             assertNotSame(held.writer(), others.get(0));
             assertSame(others.get(0), others.get(1));
@@ -109,6 +113,43 @@ class PooledWriterTest {
             assertSame(inner, write(10));
         } finally {
             outer.release();
+        }
+    }
+
+    @Test
+    void threadsThatMeetABusySlotMoveToSeparateWriters() throws Exception {
+        Set<ByteWriter> used = new HashSet<>();
+        for (int id = 1; id <= 16; id++) {
+            Set<ByteWriter> own = callWithId(id, () -> {
+                write(65 * 1024);
+                // The first nested call meets the first slot busy, and moves the thread away from it.
+                writersOfNestedCalls(1);
+                return writersOfNestedCalls(10);
+            });
+
+            assertTrue(Collections.disjoint(used, own), "thread " + id + " got a writer of an earlier thread");
+            used.addAll(own);
+        }
+    }
+
+    @Test
+    void repeatedNestedCallsReuseTheSameFewWriters() {
+        // The first slot, and the two that the thread moves to.
+        assertTrue(writersOfNestedCalls(1000).size() <= 3);
+    }
+
+    @Test
+    void theFirstThreadsOfAProgramShareTheFirstSlot() throws Exception {
+        URL classes = PooledWriter.class.getProtectionDomain().getCodeSource().getLocation();
+        try (URLClassLoader unusedPool = new URLClassLoader(new URL[] {classes}, null)) {
+            Class<?> pool = unusedPool.loadClass(PooledWriter.class.getName());
+            Callable<Object> useSlot = () -> {
+                Object slot = pool.getMethod("acquire").invoke(null);
+                pool.getMethod("release").invoke(slot);
+                return slot;
+            };
+
+            assertSame(callWithId(1, useSlot), callWithId(2, useSlot));
         }
     }
 
@@ -148,6 +189,20 @@ class PooledWriterTest {
         assertNotSame(large, write(10));
     }
 
+    private static Set<ByteWriter> writersOfNestedCalls(int calls) {
+        Set<ByteWriter> writers = new HashSet<>();
+        for (int i = 0; i < calls; i++) {
+            PooledWriter outer = PooledWriter.acquire();
+            try {
+                writers.add(outer.writer());
+                writers.add(write(10));
+            } finally {
+                outer.release();
+            }
+        }
+        return writers;
+    }
+
     private static void nest(int depth) {
         PooledWriter pooled = PooledWriter.acquire();
         try {
@@ -183,12 +238,13 @@ class PooledWriterTest {
         return task.get(1, TimeUnit.MINUTES);
     }
 
-    private static <T> T callWithSameHint(Callable<T> call) throws Exception {
+    /** Runs a call on a new thread whose id equals the given one modulo the number of hints. */
+    private static <T> T callWithId(long id, Callable<T> call) throws Exception {
         FutureTask<T> task = new FutureTask<>(call);
         Thread thread;
         do {
             thread = new Thread(task);
-        } while ((thread.getId() - Thread.currentThread().getId()) % 1024 != 0);
+        } while ((thread.getId() - id) % 1024 != 0);
         thread.start();
         return task.get(1, TimeUnit.MINUTES);
     }
