@@ -97,7 +97,7 @@ public final class FieldPlan {
         if (struct != null) {
             struct.whole.skip(in, count);
         } else if (valueSize >= 0) {
-            in.skip((int) Math.min((long) count * valueSize, Integer.MAX_VALUE));
+            in.skip(count, valueSize);
         } else {
             for (int i = 0; i < count; i++) {
                 int length = Math.max(readLength(in), 0);

@@ -59,27 +59,32 @@ final class FieldRun {
     }
 
     void skip(FrameCursor in) {
-        if (hops.length == 0 && !includesTagSection) {
-            in.skip(lastGap);
-        } else {
-            skip(in, 1);
-        }
+        skip(in, 1);
     }
 
     /** Skips the run a number of times, as in an array of structs. */
     void skip(FrameCursor in, int times) {
+        if (hops.length == 0 && !includesTagSection) {
+            in.skip(times, lastGap);
+        } else {
+            skipVariableSize(in, times);
+        }
+    }
+
+    private void skipVariableSize(FrameCursor in, int times) {
         int limit = in.limit();
-        // This may pass the limit. Every read checks it first, and seek reports it.
+        // This may pass the limit by a few fields. Every read checks it first, and seek reports it. The checks subtract,
+        // because the position overflows in a frame of nearly 2 GiB, and a long would slow the loop down.
         int at = in.position();
         for (int i = 0; i < times; i++) {
             for (Hop hop : hops) {
                 at += hop.gap;
-                int first = at < limit ? in.get(at) : Byte.MIN_VALUE;
+                int first = limit - at > 0 ? in.get(at) : Byte.MIN_VALUE;
                 if (first > 1 && hop.unit != 0) {
                     at += 1 + (first - 1) * hop.unit;
                 } else if (first <= 1 && first >= hop.lowestEmpty) {
                     at++;
-                } else if (first < 0 && hop.isPayload && at < limit - 1 && in.get(at + 1) > 0) {
+                } else if (first < 0 && hop.isPayload && limit - at > 1 && in.get(at + 1) > 0) {
                     int length = ((first & 0x7f) | in.get(at + 1) << 7) - 1;
                     in.notePayload(length);
                     at += 2 + length;
@@ -91,7 +96,7 @@ final class FieldRun {
             }
             at += lastGap;
             if (includesTagSection) {
-                if (at < limit && in.get(at) == 0) {
+                if (limit - at > 0 && in.get(at) == 0) {
                     at++;
                 } else {
                     in.seek(at);

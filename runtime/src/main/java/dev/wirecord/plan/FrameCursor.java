@@ -79,13 +79,21 @@ public final class FrameCursor {
         position += length;
     }
 
+    /** Skips values of a fixed size, whose total can exceed an int. */
+    void skip(int count, int size) {
+        long length = (long) count * size;
+        require(length);
+        position += (int) length;
+    }
+
     int limit() {
         return limit;
     }
 
-    /** Moves forward to a position. */
+    /** Moves forward to a position, which is unsigned because the caller's sum may have overflowed. */
     void seek(int newPosition) {
-        skip(newPosition - position);
+        require(Integer.toUnsignedLong(newPosition) - position);
+        position = newPosition;
     }
 
     void notePayload(int length) {
@@ -203,13 +211,13 @@ public final class FrameCursor {
         return bytes != null ? bytes[base + at] : buffer.get(base + at);
     }
 
-    private void require(int length) {
+    private void require(long length) {
         if (length > limit - position) {
             throw truncated(length);
         }
     }
 
-    private MalformedMessageException truncated(int length) {
+    private MalformedMessageException truncated(long length) {
         return malformed("expected " + length + (length == 1 ? " more byte" : " more bytes"));
     }
 

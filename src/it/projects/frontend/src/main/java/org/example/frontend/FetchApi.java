@@ -107,7 +107,8 @@ final class FetchApi {
             int size = 0;
             for (Log.Entry entry : entries) {
                 // The response's first batch may exceed both limits, or its consumer would be stuck.
-                if (bytes > 0 && entry.size() > Math.min(maxBytes - bytes, query.partitionMaxBytes() - size)) {
+                long added = entry.size();
+                if (bytes > 0 && (bytes + added > maxBytes || size + added > query.partitionMaxBytes())) {
                     break;
                 }
                 size += entry.size();

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.*;
 import java.util.concurrent.*;
+import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
@@ -95,6 +96,28 @@ class ClientsTest {
         var request = FetchRequest.builder().minBytes(1).maxWaitMs(2000 * TIMEOUT_SECONDS);
         return client.send(request.topics(List.of(topic.build())).build())
                 .thenApply(response -> response.responses().get(0).partitions().get(0));
+    }
+
+    @Test
+    void aNegativeSizeLimitFetchesOnlyTheFirstBatch() throws Exception {
+        try (var producer = producer();
+                var client = KafkaConnection.open(broker.address())) {
+            producer.send(new ProducerRecord<>("limited", 0, null, "first")).get();
+            producer.send(new ProducerRecord<>("limited", 0, null, "second")).get();
+
+            assertEquals(2, fetchedBatches(client, Integer.MAX_VALUE, Integer.MAX_VALUE));
+            assertEquals(1, fetchedBatches(client, Integer.MIN_VALUE, Integer.MAX_VALUE));
+            assertEquals(1, fetchedBatches(client, Integer.MAX_VALUE, Integer.MIN_VALUE));
+        }
+    }
+
+    private static long fetchedBatches(KafkaConnection client, int maxBytes, int partitionMaxBytes) {
+        var partition = FetchRequest.FetchPartition.builder().partitionMaxBytes(partitionMaxBytes);
+        var topic = FetchRequest.FetchTopic.builder().topic("limited").partitions(List.of(partition.build()));
+        var request = FetchRequest.builder().maxBytes(maxBytes).topics(List.of(topic.build()));
+        var fetched = client.send(request.build()).join().responses().get(0);
+        return StreamSupport.stream(fetched.partitions().get(0).records().spliterator(), false)
+                .count();
     }
 
     @Test

@@ -215,7 +215,7 @@ public final class PartitionLog {
         int bytes = 0;
         while (end < batches.size() && batches.get(end).baseOffset() < (isCommitted ? stable : highWatermark)) {
             int size = batches.get(end).sizeInBytes();
-            if (bytes + size > maxBytes && !(needsOne && end == first)) {
+            if ((long) bytes + size > maxBytes && !(needsOne && end == first)) {
                 break;
             }
             bytes += size;
