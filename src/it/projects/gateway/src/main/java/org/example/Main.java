@@ -5,6 +5,7 @@ import java.io.File;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.security.NoSuchAlgorithmException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,10 @@ public final class Main {
                     USAGE + ", with -Djavax.net.ssl.keyStore and -Djavax.net.ssl.trustStore");
         }
         checkTrustStore(trustStore);
+        // The JDK's logger opens the time zone database for its first message. If that message is "too many open
+        // files",
+        // opening it fails, and the logger throws an Error from then on, which ends a Netty event loop.
+        ZoneId.systemDefault();
         List<Gateway.Route> routes =
                 Arrays.stream(args).skip(1).map(Main::route).toList();
         Gateway gateway = new Gateway(address(args[0]), routes, SSLContext.getDefault(), filters());

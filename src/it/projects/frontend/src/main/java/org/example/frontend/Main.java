@@ -9,6 +9,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 
 /** Serves a {@link Broker} on Netty. It needs no shutdown, because everything that it has acknowledged is on disk. */
@@ -23,6 +24,10 @@ public final class Main {
     }
 
     static void listen(InetSocketAddress address, List<Filter> filters) {
+        // The JDK's logger opens the time zone database for its first message. If that message is "too many open
+        // files",
+        // opening it fails, and the logger throws an Error from then on, which ends a Netty event loop.
+        ZoneId.systemDefault();
         // Without request timeouts, a JoinGroup could not wait for the other members.
         FilterChain chain = FilterChain.of(filters).withRequestTimeouts(true);
         var pipeline = new ChannelInitializer<>() {

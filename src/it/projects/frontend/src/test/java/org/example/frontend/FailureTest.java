@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The front end stops when its storage fails. */
+/** The front end stops when its storage fails, and its logger works without free file descriptors. */
 class FailureTest {
     @TempDir
     private Path directory;
@@ -48,6 +48,14 @@ class FailureTest {
 
             assertTrue(broker.output().contains(log + " is missing; restore it from a backup"), broker.output());
             assertFalse(Files.exists(log));
+        }
+    }
+
+    @Test
+    void theTimeZoneIsLoadedBeforeTheFirstLogMessage() throws Exception {
+        try (var broker =
+                new FrontEndProcess(directory, Main.class, "-Duser.timezone=Europe/Paris", "-verbose:class")) {
+            assertTrue(broker.output().contains("java.time.zone.TzdbZoneRulesProvider"));
         }
     }
 
