@@ -54,6 +54,14 @@
       <scope>test</scope>
     </dependency>
     <!-- Draws the messages. -->
+    <!-- Only for the build order: ToolSamplesTest loads that module's test classes. -->
+    <dependency>
+      <groupId>dev.wirecord</groupId>
+      <artifactId>wirecord-types</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-oracle</artifactId>

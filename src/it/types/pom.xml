@@ -16,7 +16,6 @@
   <description>Tests that call the codecs and builders of records as programs do. Never shipped.</description>
 
   <properties>
-    <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A {@link KafkaError} field is an error field whatever its name, and a list or set of them gets the error as its
  * only element. Tagged fields and other enums never get the error. The remaining fields have their defaults; an enum
- * with neither code 0 nor a default has its lowest code, and a sealed interface has case 0.
+ * with neither code 0 nor a default has its lowest code, and a sealed interface has the case with the lowest code.
  *
  * <p>A message goes into each string field beside a code whose name ends in {@code ErrorMessage}. Many APIs and older
  * versions have none, and then carry only the code. A message is truncated to 10,000 characters.

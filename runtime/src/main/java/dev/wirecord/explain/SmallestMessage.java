@@ -25,9 +25,9 @@ import java.util.Map;
  * one element, structs that may be null are there, a field of records has one batch without records, and tagged fields are
  * left out. It is made from the schema alone.
  *
- * <p>An enum without code 0 has its default or else its lowest code, a sealed interface has case 0, and a JSON value is
- * an empty object. A schema does not describe the checks in constructors and adapters, so a codec may still reject a zero
- * or an empty string.
+ * <p>An enum without code 0 has its default or else its lowest code, a sealed interface has the case with the lowest
+ * code, and a JSON value is an empty object. A schema does not describe the checks in constructors and adapters, so a
+ * codec may still reject a zero or an empty string.
  */
 public final class SmallestMessage {
 
@@ -67,7 +67,7 @@ public final class SmallestMessage {
     private static FieldValues struct(StructSchema struct, int version) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (FieldSchema field : struct.fields()) {
-            if (field.isPositional(version) || ValidValues.isRequired(field, version)) {
+            if (field.isPositional(version) || ValidValues.isRequired(struct, field, version)) {
                 fields.put(field.name(), value(field, field.type(), version));
             }
         }

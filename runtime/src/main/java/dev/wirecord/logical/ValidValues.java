@@ -71,7 +71,8 @@ public final class ValidValues {
 
     /**
      * Returns whether a codec rejects a struct of defaults unless this field is set. That holds for an enum without a
-     * default, case 0 of a union, and, unless they default to null, a JSON value and a struct that contains any of these.
+     * default, case 0 of a union, and, unless they default to null, a JSON value, a union and a struct that contains any of
+     * these. To fill a union that may have no case 0, use {@link #isRequired(StructSchema, FieldSchema, int)}.
      */
     public static boolean isRequired(FieldSchema field, int version) {
         if (!field.isPresent(version)) {
@@ -86,12 +87,24 @@ public final class ValidValues {
             return field.type() instanceof ScalarType && !defaultsToNull;
         }
         if (field.type() instanceof StructSchema struct) {
-            return !defaultsToNull && struct.fields().stream().anyMatch(part -> isRequired(part, version));
+            return !defaultsToNull && struct.fields().stream().anyMatch(part -> isRequired(struct, part, version));
         }
         return field.type() instanceof ScalarType
                 && kind == Kind.ENUM
                 && !hasScalarDefault(field)
                 && !isConstant(field, 0);
+    }
+
+    /**
+     * Returns whether a tool must set a field of a struct. Of a union's cases, that is the one with the lowest code, which
+     * is not 0 if the codes come from names.
+     */
+    public static boolean isRequired(StructSchema parent, FieldSchema field, int version) {
+        if (!LogicalType.is(field, Kind.UNION_CASE)) {
+            return isRequired(field, version);
+        }
+        return field.isPresent(version)
+                && parent.fields().stream().noneMatch(other -> other.isPresent(version) && other.tag() < field.tag());
     }
 
     private static boolean hasScalarDefault(FieldSchema field) {

@@ -36,7 +36,7 @@ public final class RequiredValues {
             boolean hasOtherCase = LogicalType.is(field, Kind.UNION_CASE) && !values.equals(DEFAULTS);
             if (value != null) {
                 fields.put(field.name(), distinct(field, valid(field, value)));
-            } else if (!hasOtherCase && ValidValues.isRequired(field, version)) {
+            } else if (!hasOtherCase && ValidValues.isRequired(struct, field, version)) {
                 fields.put(field.name(), required(field));
             }
         }

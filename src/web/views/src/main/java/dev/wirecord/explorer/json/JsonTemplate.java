@@ -26,8 +26,8 @@ import java.util.List;
 /**
  * Generates a JSON template for a message, with every field of the version at its default. Nested structures are
  * present even if their default is null, and every array has one element, so that users see what they can set. Java
- * types are in their readable form, an enum has a valid constant, and a sealed interface has its first case. {@link
- * JsonEncoder} accepts it unchanged.
+ * types are in their readable form, an enum has a valid constant, and a sealed interface has the case with the lowest
+ * code. {@link JsonEncoder} accepts it unchanged.
  */
 public final class JsonTemplate {
 
@@ -65,7 +65,8 @@ public final class JsonTemplate {
     private ObjectNode struct(StructSchema struct) {
         ObjectNode json = NODES.objectNode();
         for (FieldSchema field : struct.fields()) {
-            boolean isOtherCase = LogicalType.is(field, Kind.UNION_CASE) && !ValidValues.isRequired(field, version);
+            boolean isOtherCase =
+                    LogicalType.is(field, Kind.UNION_CASE) && !ValidValues.isRequired(struct, field, version);
             if (field.isPresent(version) && !isOtherCase) {
                 json.set(JsonNames.of(field), field(field));
             }

@@ -92,7 +92,9 @@ final class ExampleMessage {
         KafkaError error = errors == null ? KafkaError.NONE : errors.of(struct, element);
         Map<String, Object> fields = new LinkedHashMap<>();
         for (FieldSchema field : struct.fields()) {
-            if (field.isPositional(version) || isTagSent(struct, field) || ValidValues.isRequired(field, version)) {
+            if (field.isPositional(version)
+                    || isTagSent(struct, field)
+                    || ValidValues.isRequired(struct, field, version)) {
                 Object value = value(struct, field, element, error);
                 if (value != null || field.isNullable(version)) {
                     fields.put(field.name(), value);
@@ -129,7 +131,7 @@ final class ExampleMessage {
         }
         if (error != KafkaError.NONE
                 && requireNonNull(errors).isData(field)
-                && !ValidValues.isRequired(field, version)) {
+                && !ValidValues.isRequired(struct, field, version)) {
             return nothing(field.type());
         }
         if (field.type() instanceof StructSchema nested) {

@@ -4,6 +4,7 @@ import dev.wirecord.explorer.input.log.JavaValueText;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.FieldSchema;
@@ -12,6 +13,9 @@ import java.util.Optional;
 
 /** Provides the example values of decimals, times, URIs and JSON, which depend on the type and not on the field's name. */
 final class JavaTypeExamples {
+
+    /** A {@code BigInteger} has the layout of a decimal, but its codec rejects a fraction. */
+    private static final String INTEGER = "20";
 
     private JavaTypeExamples() {}
 
@@ -27,7 +31,7 @@ final class JavaTypeExamples {
         if (!JavaValueText.supports(kind)) {
             return Optional.empty();
         }
-        Object wire = JavaValueText.parse(kind, kind.example());
+        Object wire = JavaValueText.parse(kind, SourceFacts.of(field).isInteger() ? INTEGER : kind.example());
         return wire instanceof Long value ? number(field, value) : Optional.of(wire);
     }
 
