@@ -124,6 +124,9 @@ class BrowserExplainerTest {
         add("{ok,<<0,0,0,14,18:16,0:16,7:32,4:16,\"test\">>}", false);
         add("\033[1;32m" + HEARTBEAT + "\033[0m", false);
         add("|00000000| 00 00 00 06 00 00 00 07 | 00 00                   |00000000|00      |", false);
+        add("(".repeat(20_000), false);
+        add("[".repeat(20_000) + HEARTBEAT, false);
+        add(" ".repeat(300_000) + HEARTBEAT, false);
         // Kafka 4 no longer has this version.
         addRequest(SmallestMessage.request(OlderKafka.registry(), 1, 0));
         addRequest("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));

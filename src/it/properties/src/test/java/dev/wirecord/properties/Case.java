@@ -20,6 +20,9 @@ final class Case {
     /** An element of one byte may be a record of many components, and a node of a tree with its texts. */
     private static final long BYTES_PER_BYTE = 4_000;
 
+    /** A parser takes a fraction of a second for any input of these tests, unless its time is quadratic. */
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+
     private final long seed;
     private final long started = System.nanoTime();
     private final Random random;
@@ -72,6 +75,27 @@ final class Case {
         }
         requireMeasure(inputBytes, before);
         return result;
+    }
+
+    /** Does some work, and requires that it meets a deadline. Only CPU time counts, so a busy machine cannot fail it. */
+    <T> T beforeDeadline(Callable<T> work) throws Exception {
+        long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        T result;
+        try {
+            result = work.call();
+        } catch (Exception e) {
+            requireDeadline(start);
+            throw e;
+        }
+        requireDeadline(start);
+        return result;
+    }
+
+    private static void requireDeadline(long start) {
+        Duration taken = Duration.ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start);
+        if (taken.compareTo(DEADLINE) > 0) {
+            throw new AssertionError("the work must take at most " + DEADLINE + " of CPU time, but took " + taken);
+        }
     }
 
     private static void requireMeasure(int inputBytes, long before) {

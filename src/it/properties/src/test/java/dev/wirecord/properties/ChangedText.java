@@ -22,6 +22,11 @@ final class ChangedText {
 
     private static final Pattern WORD = Pattern.compile("[\\w+\\-\\[\\]]+");
 
+    private static final int REPEATED_LENGTH = 40_000;
+
+    /** The limits on the length of a repeated piece: a character, a token or a line. */
+    private static final List<Integer> LONGEST_PIECES = List.of(1, 1, 4, 12, 100);
+
     private final Random random;
     private final StringBuilder text;
 
@@ -37,6 +42,21 @@ final class ChangedText {
             changed.change();
         }
         return changed.text.toString();
+    }
+
+    /**
+     * Repeats one piece of a text until it takes 40,000 characters. That reveals recursion without a limit and quadratic
+     * time, which short inputs cannot.
+     */
+    static String withRepeatedPiece(String text, Random random) {
+        // Most parsers decide at the start of a text whether it is theirs.
+        int start = random.nextInt(3) == 0 ? 0 : random.nextInt(text.length());
+        int length = 1 + random.nextInt(LONGEST_PIECES.get(random.nextInt(LONGEST_PIECES.size())));
+        // An editor or a terminal can add whitespace to any text.
+        String piece = random.nextInt(10) == 0
+                ? of(List.of(" ", "\t", "\n"), random)
+                : text.substring(start, Math.min(text.length(), start + length));
+        return text.substring(0, start) + piece.repeat(REPEATED_LENGTH / piece.length()) + text.substring(start);
     }
 
     /** Any short text, in which signs are as frequent as letters. */

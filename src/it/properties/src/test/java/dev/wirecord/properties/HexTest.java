@@ -2,16 +2,21 @@ package dev.wirecord.properties;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.input.BytesText;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.InputReader;
+import dev.wirecord.support.Repository;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Hex as tools print it, and hex that was changed. */
+/** Hex as tools print it, and hex and other pasted text that was changed. */
 class HexTest {
 
     private static final InputReader READER = new InputReader(CodecRegistry.load());
@@ -40,6 +45,26 @@ class HexTest {
                 each.measured(changed.length(), () -> BytesText.read(changed));
             } catch (InputException e) {
                 // That is how it is refused.
+            }
+        });
+    }
+
+    @Test
+    void pastedTextWithARepeatedPieceIsReadOrRejectedBeforeTheDeadline() throws IOException {
+        ObjectMapper json = new ObjectMapper();
+        List<String> texts = new ArrayList<>();
+        for (String line : Files.readAllLines(Repository.path("src/it/api/released/input-forms.jsonl"))) {
+            texts.add(json.readTree(line).get("text").asText());
+        }
+        Cases.check(150, each -> {
+            String changed = ChangedText.withRepeatedPiece(each.of(texts), each.random());
+            each.input("the text", changed);
+            try {
+                each.beforeDeadline(() -> each.oneIn(2)
+                        ? READER.unlessJson(changed)
+                        : READER.content(changed.getBytes(StandardCharsets.UTF_8)));
+            } catch (InputException e) {
+                // That is how it is rejected.
             }
         });
     }

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import javax.tools.Diagnostic;
@@ -74,7 +76,12 @@ class LocksTest {
 
     @Test
     void aChangedLockIsRefusedOrMadeWholeAgain() throws Exception {
-        check(MESSAGES, LocksTest::content);
+        check(MESSAGES, ChangedText::of, LocksTest::content);
+    }
+
+    @Test
+    void aLockWithARepeatedPieceIsRejectedOrRestoredBeforeTheDeadline() throws Exception {
+        check(MESSAGES, ChangedText::withRepeatedPiece, LocksTest::content);
     }
 
     @Test
@@ -82,19 +89,22 @@ class LocksTest {
         // The fallback range records past releases, so the source cannot restore it.
         check(
                 List.of(JavaFileObjects.forSourceString("gates.Visit", TYPED)),
+                ChangedText::of,
                 lock -> content(lock).replaceAll(" fallback \\S+", "").replaceAll("(hash \\w+)-\\w+", "$1"));
     }
 
-    private void check(List<JavaFileObject> messages, UnaryOperator<String> content) throws Exception {
+    private void check(
+            List<JavaFileObject> messages, BiFunction<String, Random, String> change, UnaryOperator<String> content)
+            throws Exception {
         Path lock = folder.resolve("wire.lock");
         compile(messages, lock);
         String whole = Files.readString(lock);
         Cases.check(25, each -> {
-            String changed = ChangedText.of(whole, each.random());
+            String changed = change.apply(whole, each.random());
             each.input("the lock", changed);
             byte[] bytes = changed.getBytes(StandardCharsets.UTF_8);
             Files.write(lock, bytes);
-            List<String> errors = compile(messages, lock);
+            List<String> errors = each.beforeDeadline(() -> compile(messages, lock));
             if (errors.isEmpty()) {
                 assertEquals(content.apply(whole), content.apply(Files.readString(lock)));
             } else {

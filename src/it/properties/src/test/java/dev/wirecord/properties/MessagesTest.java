@@ -138,6 +138,25 @@ class MessagesTest {
         });
     }
 
+    @Test
+    void jsonWithARepeatedPieceIsEncodedOrRejectedBeforeTheDeadline() {
+        Cases.check(300, each -> {
+            RecordMessage<?> message = Messages.any(each);
+            int version = Messages.version(message, each);
+            JsonNode json = new JsonDecoder(message.schema(), version).decode(Messages.body(message, version, each));
+            String changed = ChangedText.withRepeatedPiece(JsonTexts.print(json), each.random());
+            each.input(message.schema().name() + " v" + version, changed);
+            JsonEncoder encoder = new JsonEncoder(message.schema(), version);
+            byte[] bytes;
+            try {
+                bytes = each.beforeDeadline(() -> encoder.encode(JsonTexts.parse(changed)));
+            } catch (JsonTextException | JsonMismatchException e) {
+                return;
+            }
+            requireSame(message.codec().at(version), bytes);
+        });
+    }
+
     /** The codec reads what the JSON became, and writes it so. */
     private static <T> void requireSame(VersionedCodec<T> codec, byte[] bytes) {
         assertArrayEquals(bytes, codec.encode(codec.decode(bytes)));

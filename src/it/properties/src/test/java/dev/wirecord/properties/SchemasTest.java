@@ -10,9 +10,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
@@ -42,11 +44,21 @@ class SchemasTest {
 
     @Test
     void aChangedSchemaCompilesOrIsRefusedAtItsPlace() {
-        Cases.check(3, each -> {
+        check(3, ChangedText::of);
+    }
+
+    /** The deadline is that of every case, because javac takes most of the time. */
+    @Test
+    void aSchemaWithARepeatedPieceCompilesOrIsRejectedAtItsPlace() {
+        check(1, ChangedText::withRepeatedPiece);
+    }
+
+    private void check(int cases, BiFunction<String, Random, String> change) {
+        Cases.check(cases, each -> {
             Path root = Files.createTempDirectory(folder, "schemas");
             Map<String, String> changed = new TreeMap<>();
             for (int i = 0; i < PACKAGES; i++) {
-                changed.put("p" + i, write(root.resolve("p" + i), each));
+                changed.put("p" + i, write(root.resolve("p" + i), each, change));
             }
             each.input("one of these", changed.values().toString());
             Set<String> accepted = new TreeSet<>(changed.keySet());
@@ -63,7 +75,7 @@ class SchemasTest {
     }
 
     /** Writes the samples into a folder, one of them changed, and returns its text. */
-    private static String write(Path folder, Case each) throws IOException {
+    private static String write(Path folder, Case each, BiFunction<String, Random, String> change) throws IOException {
         Files.createDirectory(folder);
         String sample = each.of(SAMPLES);
         String apiKey = folder.getFileName().toString().replace("p", "10");
@@ -73,7 +85,7 @@ class SchemasTest {
                 Files.writeString(folder.resolve(name), text(name).replace("1000", apiKey));
             }
         }
-        String changed = ChangedText.of(text(sample).replace("1000", apiKey), each.random());
+        String changed = change.apply(text(sample).replace("1000", apiKey), each.random());
         // What UTF-8 has no bytes for becomes a question mark.
         Files.write(folder.resolve(sample), changed.getBytes(StandardCharsets.UTF_8));
         return changed;

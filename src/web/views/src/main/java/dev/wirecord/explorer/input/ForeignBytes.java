@@ -117,6 +117,12 @@ public record ForeignBytes(String name, String advice) {
         return true;
     }
 
+    /** Matches a SCRAM client-first message. One regular expression for it would backtrack in quadratic time. */
+    private static boolean isScram(String token) {
+        int user = token.indexOf("n=", 2);
+        return token.matches("[nyp],.*") && user >= 0 && token.indexOf(",r=", user) >= 0;
+    }
+
     /** Between SaslHandshake v0 and the first request, tokens travel in frames without headers. */
     private static Optional<ForeignBytes> sasl(byte[] bytes) {
         boolean framed = bytes.length > SIZE_PREFIX && int32(bytes, 0) == bytes.length - SIZE_PREFIX;
@@ -128,7 +134,7 @@ public record ForeignBytes(String name, String advice) {
                 ? "GSSAPI"
                 : token.matches("(?s)[^\\x00-\\x1f]*\\x00[^\\x00-\\x1f]+\\x00[^\\x00-\\x1f]+")
                         ? "PLAIN"
-                        : token.matches("[nyp],.*n=.*,r=.*") ? "SCRAM" : null;
+                        : isScram(token) ? "SCRAM" : null;
         return mechanism == null
                 ? Optional.empty()
                 : Optional.of(new ForeignBytes(

@@ -20,6 +20,9 @@ final class HexRow {
     private final String text;
     private final byte[] bytes;
 
+    /** The same bytes, with each group in reverse order. */
+    private final byte[] turned;
+
     /** Where each group ends, in the text and among the bytes. */
     private int[] ends = new int[16];
 
@@ -30,6 +33,7 @@ final class HexRow {
         this.row = row;
         this.text = row.text();
         this.bytes = new byte[(row.to() - row.from()) / 2];
+        this.turned = new byte[bytes.length];
         int size = 0;
         int at = row.from();
         while (true) {
@@ -46,6 +50,9 @@ final class HexRow {
             }
             for (int i = start; i < end; i += 2) {
                 bytes[size++] = (byte) (Letters.hexDigit(text.charAt(i)) << 4 | Letters.hexDigit(text.charAt(i + 1)));
+            }
+            for (int i = 0, length = (end - start) / 2; i < length; i++) {
+                turned[size - length + i] = bytes[size - 1 - i];
             }
             add(end, size);
             at = end;
@@ -124,7 +131,7 @@ final class HexRow {
         if (last == NONE) {
             throw mistake("must have " + size + " bytes to reach the next offset");
         }
-        return isTurned(last) ? turned(last) : Arrays.copyOf(bytes, sizes[last]);
+        return Arrays.copyOf(isTurned(last) ? turned : bytes, sizes[last]);
     }
 
     /** Whether the text shows the bytes of each group in the other order, as with xxd -e. */
@@ -132,19 +139,7 @@ final class HexRow {
         return firstGroup() > 1
                 && isBeforeGap(last, 2)
                 && !isBeforeText(last)
-                && TextColumn.shows(turned(last), sizes[last], text, ends[last], row.to());
-    }
-
-    private byte[] turned(int last) {
-        byte[] turned = new byte[sizes[last]];
-        int from = 0;
-        for (int group = 0; group <= last; group++) {
-            for (int i = from; i < sizes[group]; i++) {
-                turned[i] = bytes[from + sizes[group] - 1 - i];
-            }
-            from = sizes[group];
-        }
-        return turned;
+                && TextColumn.shows(turned, sizes[last], text, ends[last], row.to());
     }
 
     byte[] last(int width) {

@@ -43,6 +43,9 @@ final class LiteralReader {
     private static final String TIMES = " times>";
     private static final int MAX_REPEATED = 1 << 24;
 
+    /** No literal of bytes has more levels of brackets, and each level takes stack. */
+    private static final int MAX_DEPTH = 100;
+
     private final String text;
     private final List<Piece> pieces = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -67,6 +70,7 @@ final class LiteralReader {
     private long repeated;
 
     private boolean isForeign;
+    private int depth;
 
     /** Whether numbers outside of brackets may be a log's timestamp or a shell's prompt. */
     private boolean hasLogPrefix;
@@ -125,7 +129,10 @@ final class LiteralReader {
             } else if (c == '<' && isBinary(closing)) {
                 binary();
             } else if (c == '[' || c == '(' || c == '{') {
+                depth++;
+                isForeign |= depth > MAX_DEPTH;
                 open(c, numbers);
+                depth--;
             } else if (text.startsWith("...", at) || c == '\u2026') {
                 boolean isBehindString =
                         !pieces.isEmpty() && (text.charAt(at - 1) == '"' || text.startsWith("<> ", at - 3));
@@ -247,14 +254,15 @@ final class LiteralReader {
         } else {
             hasLogPrefix |= text.startsWith(":", at) && isBeforeDigit(at + 1);
             int end = at;
-            for (int left = repeats(); left > 0; left--) {
+            // A hex number has a byte for every two digits after its prefix.
+            for (int left = repeats(Math.max(1, (end - start - 2) / 2)); left > 0; left--) {
                 numbers.add(start, end);
             }
         }
     }
 
-    /** How often a value is there, which gdb says behind one that is repeated. */
-    private int repeats() {
+    /** Returns how often a value of the given size occurs, which gdb prints after a repeated one. */
+    private int repeats(int valueBytes) {
         int start = at + REPEATS.length();
         int end = start;
         while (text.startsWith(REPEATS, at) && isBeforeDigit(end)) {
@@ -264,7 +272,7 @@ final class LiteralReader {
         if (times < 0) {
             return 1;
         }
-        repeated += times;
+        repeated += (long) times * valueBytes;
         if (repeated > MAX_REPEATED) {
             throw InputException.at(
                     text, at, "The total of all repetitions exceeds the limit of " + MAX_REPEATED + " bytes.");
@@ -375,7 +383,7 @@ final class LiteralReader {
         StringLiteral string = new StringLiteral(text, at);
         at = string.end();
         byte[] bytes = string.bytes().toArray();
-        int times = bytes.length == 1 ? repeats() : 1;
+        int times = bytes.length == 1 ? repeats(1) : 1;
         if (times > 1) {
             ByteList all = new ByteList();
             for (int left = times; left > 0; left--) {
