@@ -9,14 +9,20 @@ import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
 import dev.wirecord.net.KafkaServer;
 import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.record.Compression;
+import dev.wirecord.record.RecordBatchBuilder;
+import dev.wirecord.support.OtherJdk;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -47,6 +53,36 @@ class PackagedIT {
         assertTrue(run.out().startsWith("KEY  NAME "), run.out());
         assertEquals(96, run.out().lines().count());
         assertEquals("", run.err());
+    }
+
+    /** Java 24 and later warn about native code unless the jar's manifest enables it. */
+    @Test
+    @Tag("jdk")
+    void compressedRecordsAreReadWithoutWarningsOfTheJvm(@TempDir Path folder) throws Exception {
+        Path segment = folder.resolve("00000000000000000000.log");
+        try (FileChannel file = FileChannel.open(segment, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            long offset = 0;
+            for (Compression compression : List.of(Compression.SNAPPY, Compression.LZ4, Compression.ZSTD)) {
+                file.write(new RecordBatchBuilder()
+                        .baseOffset(offset++)
+                        .compression(compression)
+                        .append(1, null, ("packed with " + compression.name()).getBytes(StandardCharsets.UTF_8))
+                        .build()
+                        .buffer());
+            }
+        }
+        Map<String, String> otherJdk =
+                Map.of("JAVA_HOME", OtherJdk.require(21).home().toString());
+
+        Run run = run(otherJdk, "", LAUNCHER.toString(), "explain", segment.toString())
+                .expect(0);
+
+        Shop.assertContains(run.out(), "packed with SNAPPY", "packed with LZ4", "packed with ZSTD");
+        assertEquals("", run.err());
+        // The other JDK can be older than 24, and would not warn.
+        try (JarFile jar = new JarFile(JAR.toFile())) {
+            assertEquals("ALL-UNNAMED", jar.getManifest().getMainAttributes().getValue("Enable-Native-Access"));
+        }
     }
 
     @Test
