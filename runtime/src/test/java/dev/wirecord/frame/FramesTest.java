@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.codec.PingRequest;
 import dev.wirecord.codec.PingRequestCodec;
 import dev.wirecord.codec.PingResponse;
@@ -14,8 +15,19 @@ import dev.wirecord.codec.PingResponseCodec;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.io.Input;
+import dev.wirecord.io.Output;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.ScalarType;
+import dev.wirecord.schema.StructSchema;
+import dev.wirecord.schema.Versions;
+import dev.wirecord.type.TaggedField;
+import dev.wirecord.type.TaggedFields;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,5 +211,57 @@ class FramesTest {
         assertThrows(UnsupportedVersionException.class, () -> frames.decodeResponse(response, 1000, 3));
         assertEquals(0, request.position());
         assertEquals(0, response.position());
+    }
+
+    @Test
+    void taggedFieldsOfAResponseHeaderAreNotReadAsTheBody() {
+        // Size, correlation id, one tagged field with tag 3 and two bytes, error code, no tagged fields.
+        ByteBuffer frame = hexBuffer("0000000c 00000007 01 03 02 0a0b 0001 00");
+
+        ResponseFrame<?> response = frames.decodeResponse(frame, 1000, 2);
+
+        assertEquals(new ResponseHeader(7, TaggedFields.of(TaggedField.of(3, hex("0a0b")))), response.header());
+        assertEquals(new PingResponse((short) 1), response.body());
+    }
+
+    /** ControlledShutdown v0 is the only request whose header has no client id. */
+    @Test
+    void controlledShutdownV0HasItsBodyAfterTheCorrelationId() {
+        Frames controller = new Frames(CodecRegistry.of(new BrokerIdCodec()));
+
+        RequestFrame<?> request = controller.decodeRequest(hexBuffer("0000000c 0007 0000 00000009 00000005"));
+
+        assertEquals(9, request.header().correlationId());
+        assertEquals(5, request.body());
+    }
+
+    /** Reads ControlledShutdown v0, whose only field is a broker id. */
+    private static final class BrokerIdCodec extends MessageCodec<Integer> {
+
+        BrokerIdCodec() {
+            super(
+                    Integer.class,
+                    "ControlledShutdownRequest",
+                    MessageType.REQUEST,
+                    7,
+                    Versions.range(0, 0),
+                    Versions.NONE);
+        }
+
+        @Override
+        protected MessageSchema createSchema() {
+            return schemaOf(
+                    List.of(), false, StructSchema.of(name(), FieldSchema.of("BrokerId", ScalarType.INT32)), "");
+        }
+
+        @Override
+        protected Integer readMessage(Input in, int version) {
+            return in.readInt32();
+        }
+
+        @Override
+        protected int writeMessage(Output out, int at, Integer brokerId, int version) {
+            throw new AssertionError("the test only reads");
+        }
     }
 }

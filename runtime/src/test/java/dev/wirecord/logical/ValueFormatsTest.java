@@ -139,4 +139,32 @@ class ValueFormatsTest {
         assertEquals(Optional.empty(), DecimalText.of(Integer.MIN_VALUE, ByteBuffer.allocate(1)));
         assertEquals(Optional.empty(), DecimalText.of(0, ByteBuffer.allocate(4097)));
     }
+
+    @Test
+    void decimalsAtTheLimitsOfCodecsHaveText() {
+        for (int scale : new int[] {-10_000, 10_000}) {
+            String text = DecimalText.of(scale, ByteBuffer.wrap(new byte[] {7})).orElseThrow();
+
+            assertEquals(BigDecimal.valueOf(7, scale), new BigDecimal(text));
+        }
+        assertEquals(Optional.of("0"), DecimalText.of(0, ByteBuffer.allocate(4096)));
+    }
+
+    @Test
+    void theLargestOffsetsMatchTheJdk() {
+        for (ZoneOffset offset : List.of(ZoneOffset.MIN, ZoneOffset.MAX)) {
+            assertEquals(
+                    Optional.of(Instant.EPOCH.atOffset(offset).toString()),
+                    IsoTimes.offsetDateTime(0, 0, offset.getTotalSeconds()));
+        }
+    }
+
+    @Test
+    void theYearsWhereASignBeginsMatchTheJdk() {
+        for (int year : new int[] {-1, 0, 9999, 10_000}) {
+            LocalDate date = LocalDate.of(year, 6, 15);
+
+            assertEquals(date.toString(), IsoTimes.date(date.toEpochDay()));
+        }
+    }
 }

@@ -223,4 +223,11 @@ class LegacyMessagesTest {
         assertRefused("key length 100 exceeds the remaining bytes", OptionalInt.of(0), key);
         assertRefused("invalid value length 2 with 1 bytes left", OptionalInt.of(0), value);
     }
+
+    /** As in kafka-clients, whose RecordBatch.NO_PARTITION_LEADER_EPOCH is -1. */
+    @Test
+    void aLegacyBatchHasNoLeaderEpoch() {
+        assertEquals(-1, only(message(5, 0, 0, 0, KEY, VALUE)).partitionLeaderEpoch());
+        assertEquals(-1, only(message(5, 1, 0, 1000, KEY, VALUE)).partitionLeaderEpoch());
+    }
 }

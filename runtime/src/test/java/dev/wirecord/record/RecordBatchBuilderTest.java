@@ -290,6 +290,13 @@ class RecordBatchBuilderTest {
     }
 
     @Test
+    void anEmptyBatchThatEndsAtOffsetZeroTakesOneSequenceNumber() {
+        builder.producer(9, (short) 0, 5).lastOffset(0).build();
+
+        assertEquals(6, nextSequence());
+    }
+
+    @Test
     void onlyRecordsThatWereBuiltTakeSequenceNumbers() {
         builder.producer(9, (short) 0, 5);
 

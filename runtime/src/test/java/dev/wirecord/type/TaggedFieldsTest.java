@@ -15,6 +15,12 @@ import dev.wirecord.io.ByteWriter;
 import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InvalidObjectException;
+import java.io.ObjectInputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -205,5 +211,19 @@ class TaggedFieldsTest {
                         TaggedField.of(5, (byte) 0xcc),
                         TaggedField.of(16384, (byte) 0xdd, (byte) 0xee)),
                 fields);
+    }
+
+    @Test
+    void aStreamWithoutTheSerializationProxyIsRejected() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
+        out.write(hex("aced 0005 73 72")); // magic, version, an object, its class descriptor
+        out.writeUTF(TaggedFields.class.getName());
+        out.write(hex("0000000000000001 02 0000 78 70")); // serialVersionUID, serializable, no fields, no superclass
+        ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()));
+
+        assertEquals(
+                "tagged fields must be serialized as SerializedTaggedFields",
+                assertThrows(InvalidObjectException.class, in::readObject).getMessage());
     }
 }

@@ -276,6 +276,16 @@ class CopiesTest extends CopyFixture {
     }
 
     @Test
+    void aCopyMayKeepARemovedSetButNotReadARemovedListAsOne() throws IOException {
+        produce("record Event(String id, Set<String> tags, List<Long> parts) {}");
+        produce("record Event(String id) {}");
+
+        assertOne("[CopyType]", check("record View(Set<Long> parts) {}"));
+        List<String> kept = check("record View(Set<String> tags) {}");
+        assertFalse(kept.toString().contains("[CopyType]"), kept::toString);
+    }
+
+    @Test
     void anImportKeepsRemovedFieldsOutOfTheRecord() throws Exception {
         produce("record Event(String id, Long discount) {}");
         produce("record Event(String id) {}");

@@ -6,6 +6,7 @@ import static dev.wirecord.types.Codecs.encode;
 import static dev.wirecord.types.Codecs.invalid;
 import static dev.wirecord.types.Codecs.malformed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.annotation.KafkaMessage;
@@ -175,5 +176,35 @@ class CollectionsTest {
                 Optional.of("set"),
                 invalid(new Ids(colliding(257).stream().map(Id::new).collect(Collectors.toSet()), Map.of()), 0)
                         .fieldPath());
+    }
+
+    /** A record with one long has the hash code of that long. */
+    record Serial(long value) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Serials(Set<Serial> set) {}
+
+    @Test
+    void collidingHashCodesAreLimitedForRecords() {
+        assertEquals(256, decode(Serials.class, 0, collidingSerials(256)).set().size());
+        assertEquals(
+                "more than 256 keys have the same hash code",
+                malformed(Serials.class, 0, collidingSerials(257)).reason());
+    }
+
+    private static String collidingSerials(int count) {
+        return "%08x".formatted(count)
+                + colliding(count).stream().map("%016x"::formatted).collect(Collectors.joining());
+    }
+
+    @Test
+    void aDecodedMapEqualsOnlyAMapWithItsEntries() {
+        Map<String, Integer> decoded =
+                decode(Counts.class, 0, "02 0261 00000007 00 00").byName();
+
+        // The first argument is the one whose equals method is called.
+        assertEquals(decoded, Map.of("a", 7));
+        assertNotEquals(decoded, Map.of("a", 8));
+        assertNotEquals(decoded, Map.of());
     }
 }

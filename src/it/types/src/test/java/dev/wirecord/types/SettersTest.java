@@ -182,6 +182,36 @@ class SettersTest {
     }
 
     @KafkaEvent
+    static class Resetting {
+        private String city;
+        private String country;
+
+        String getCity() {
+            return city.strip();
+        }
+
+        void setCity(String city) {
+            this.city = city;
+        }
+
+        String getCountry() {
+            return country;
+        }
+
+        void setCountry(String country) {
+            this.country = country;
+            city = null;
+        }
+    }
+
+    @Test
+    void aStoredValueWinsIfALaterSetterMakesItsGetterThrow() {
+        Resetting copy = decode(Resetting.class, 1, "0261 0262 00");
+
+        assertEquals(List.of("a", "b"), List.of(copy.getCity(), copy.getCountry()));
+    }
+
+    @KafkaEvent
     static class Constructed {
         final String id;
         byte modifiedAt;

@@ -46,6 +46,9 @@ class StructSetsTest {
             ByteBuffer before,
             @KafkaField(versions = "1+", tag = 0) Set<Blob> blobs) {}
 
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record PlainBlobs(Set<Blob> blobs) {}
+
     @SuppressWarnings("ArrayRecordComponent") // arrays are the subject
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Arrays(String[] names, Status[] states) {}
@@ -56,6 +59,14 @@ class StructSetsTest {
 
         assertEquals("00000003 000161 000162 00026161".replace(" ", ""), encode(tags, 0));
         assertBytes("04 01026200 0203616100 ff026100 00", tags, 1);
+    }
+
+    /** The sorter compares the first eight bytes as one number, which it builds differently for a shorter element. */
+    @Test
+    void elementsBelowAndAboveEightBytesHaveOneOrder() {
+        Tags tags = new Tags(ordered(tag(2, "a"), tag(1, "abcdefgh"), tag(1, "\u00e9"), tag(1, "b"), tag(1, "a")));
+
+        assertBytes("06 01026100 01026200 0103c3a900 0109616263646566676800 02026100 00", tags, 1);
     }
 
     @Test
@@ -108,6 +119,23 @@ class StructSetsTest {
             assertEquals(copied, HexFormat.of().formatHex(gathering.toByteArray()));
             assertEquals(shuffled, decode(Blobs.class, 1, copied));
         }
+    }
+
+    /** Without a tag section, each element ends in a buffer that a gathering writer refers to instead of copying it. */
+    @Test
+    void elementsThatEndInAReferencedBufferAreSorted() {
+        Set<Blob> blobs = new LinkedHashSet<>();
+        for (int id : new int[] {3, 1, 2}) {
+            blobs.add(new Blob(
+                    (byte) id, ByteBuffer.wrap(String.valueOf(id).repeat(6).getBytes(UTF_8))));
+        }
+        ByteWriter gathering = ByteWriter.gathering(5);
+
+        codec(PlainBlobs.class).write(gathering, new PlainBlobs(blobs), 0);
+
+        assertEquals(
+                "00000003" + "0100000006313131313131" + "0200000006323232323232" + "0300000006333333333333",
+                HexFormat.of().formatHex(gathering.toByteArray()));
     }
 
     @Test

@@ -110,7 +110,8 @@ class FormatVectorsTest {
             @KafkaField(absent = "-1") OptionalInt epoch,
             @KafkaField(nullable = "0+") @Nullable Point home,
 
-            @KafkaField(tag = 0, versions = "1+", nullable = "1+") @Nullable Point away) {}
+            @KafkaField(tag = 0, versions = "1+", nullable = "1+") @Nullable
+            Point away) {}
 
     @KafkaEvent
     record Sorted(
@@ -200,6 +201,11 @@ class FormatVectorsTest {
     @KafkaEvent(byName = true)
     record Invocation(List<Object> arguments) {}
 
+    record Entrant(byte rank, String name) {}
+
+    @KafkaEvent
+    record Ranking(Set<Entrant> entrants) {}
+
     private static final List<MessageCodec<?>> CODECS = List.of(
             FormatVectorsTest_StoredScalarsCodec.INSTANCE,
             FormatVectorsTest_StoredTimesCodec.INSTANCE,
@@ -211,7 +217,8 @@ class FormatVectorsTest {
             FormatVectorsTest_ParcelCodec.INSTANCE,
             FormatVectorsTest_ReadingCodec.INSTANCE,
             FormatVectorsTest_GaugeCodec.INSTANCE,
-            FormatVectorsTest_InvocationCodec.INSTANCE);
+            FormatVectorsTest_InvocationCodec.INSTANCE,
+            FormatVectorsTest_RankingCodec.INSTANCE);
 
     @Test
     void theSchemasAreThoseOfTheCodecs() throws IOException {

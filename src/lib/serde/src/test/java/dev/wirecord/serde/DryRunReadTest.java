@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.header.Headers;
@@ -124,6 +125,37 @@ class DryRunReadTest {
         assertEquals(List.of(), without.findings());
         assertEquals(List.of("Basket.labels" + DIFFERS), with.findings());
         assertEquals(expected, headers);
+    }
+
+    @KafkaEvent(byName = true)
+    @SuppressWarnings("wirecord") // These tests have no lock.
+    public static class Parcel {
+        public Optional<Item> content = Optional.empty();
+    }
+
+    @Test
+    void comparesTheContentOfAnOptional() {
+        Item withoutUnit = new Item();
+        withoutUnit.unit = null;
+
+        assertEquals(List.of(), parcelFindings(Optional.empty(), Optional.empty()));
+        assertEquals(List.of(), parcelFindings(Optional.of(new Item()), Optional.of(new Item())));
+        // Item.equals ignores the unit.
+        assertEquals(List.of("Item.unit" + DIFFERS), parcelFindings(Optional.of(withoutUnit), Optional.of(new Item())));
+        assertEquals(List.of("Parcel.content" + DIFFERS), parcelFindings(Optional.empty(), Optional.of(new Item())));
+    }
+
+    private static List<String> parcelFindings(Optional<Item> written, Optional<Item> previouslyRead) {
+        Parcel parcel = new Parcel();
+        parcel.content = written;
+        Parcel previous = new Parcel();
+        previous.content = previouslyRead;
+        DryRunSerializer<Parcel> dryRun = DryRunSerializer.of(Parcel.class, new JacksonJsonSerializer<>())
+                .withDeserializer((topic, bytes) -> previous);
+        dryRun.serialize("parcels", parcel);
+        return dryRun.findings().stream()
+                .filter(finding -> !finding.contains("would be stored"))
+                .toList();
     }
 
     @Test

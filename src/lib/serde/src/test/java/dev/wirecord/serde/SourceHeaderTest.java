@@ -9,6 +9,7 @@ import dev.wirecord.serde.TopicMappingTest.Cancelled;
 import dev.wirecord.serde.TopicMappingTest.Invoiced;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -165,5 +166,15 @@ class SourceHeaderTest {
         Headers headers = headers("x-original-topic=invoices").add("x-original-topic", null);
 
         assertEquals(INVOICED, deserializer.deserialize("failed", headers, bytes));
+    }
+
+    /** Kafka allows 249 characters in a topic name. */
+    @Test
+    void aHeaderCountsUpToTheLengthOfTheLongestTopicName() {
+        String longest = "t".repeat(249);
+
+        assertEquals(
+                List.of(new SourceHeader(longest, false)), SourceHeader.of(headers("x-original-topic=" + longest)));
+        assertEquals(List.of(), SourceHeader.of(headers("x-original-topic=" + longest + "t")));
     }
 }
