@@ -22,6 +22,8 @@ final class ChangedText {
 
     private static final Pattern WORD = Pattern.compile("[\\w+\\-\\[\\]]+");
 
+    private static final Pattern LONG_NAME = Pattern.compile("[\\w.$]{200}");
+
     private static final int REPEATED_LENGTH = 40_000;
 
     /** The limits on the length of a repeated piece: a character, a token or a line. */
@@ -57,6 +59,18 @@ final class ChangedText {
                 ? of(List.of(" ", "\t", "\n"), random)
                 : text.substring(start, Math.min(text.length(), start + length));
         return text.substring(0, start) + piece.repeat(REPEATED_LENGTH / piece.length()) + text.substring(start);
+    }
+
+    /**
+     * Repeats a piece as {@link #withRepeatedPiece} does, but never builds a long name. The processor passes the names in
+     * locks and schemas to javac, which overflows its stack or its constant pool for one of that length.
+     */
+    static String withRepeatedPieceAndShortNames(String text, Random random) {
+        String changed;
+        do {
+            changed = withRepeatedPiece(text, random);
+        } while (LONG_NAME.matcher(changed).find());
+        return changed;
     }
 
     /** Any short text, in which signs are as frequent as letters. */

@@ -81,7 +81,7 @@ class LocksTest {
 
     @Test
     void aLockWithARepeatedPieceIsRejectedOrRestoredBeforeTheDeadline() throws Exception {
-        check(MESSAGES, ChangedText::withRepeatedPiece, LocksTest::content);
+        check(MESSAGES, ChangedText::withRepeatedPieceAndShortNames, LocksTest::content);
     }
 
     @Test

@@ -50,7 +50,7 @@ class SchemasTest {
     /** The deadline is that of every case, because javac takes most of the time. */
     @Test
     void aSchemaWithARepeatedPieceCompilesOrIsRejectedAtItsPlace() {
-        check(1, ChangedText::withRepeatedPiece);
+        check(1, ChangedText::withRepeatedPieceAndShortNames);
     }
 
     private void check(int cases, BiFunction<String, Random, String> change) {
