@@ -53,7 +53,6 @@
       <artifactId>wirecord-testing</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Draws the messages. -->
     <!-- Only for the build order: ToolSamplesTest loads that module's test classes. -->
     <dependency>
       <groupId>dev.wirecord</groupId>
@@ -62,6 +61,7 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- Draws the messages. -->
     <dependency>
       <groupId>dev.wirecord</groupId>
       <artifactId>wirecord-oracle</artifactId>

@@ -74,8 +74,8 @@ final class FieldRun {
     private void skipVariableSize(FrameCursor in, int times) {
         int limit = in.limit();
         // This may pass the limit by a few fields. Every read checks it first, and seek reports it. The checks
-        // subtract,
-        // because the position overflows in a frame of nearly 2 GiB, and a long would slow the loop down.
+        // subtract, because the position overflows in a frame of nearly 2 GiB, and a long would slow the loop
+        // down.
         int at = in.position();
         for (int i = 0; i < times; i++) {
             for (Hop hop : hops) {

@@ -23,9 +23,8 @@ public final class PooledWriter {
 
     private static final int SLOTS = 64;
 
-    // Odd, so that a search visits every slot. It is about half the pool, so that the second slot of a thread with
-    // nested
-    // calls is not the first slot of the thread with the next id.
+    // Odd, so that a search visits every slot. It is about half the pool, so that the second slot of a thread
+    // with nested calls is not the first slot of the thread with the next id.
     private static final int SEARCH_STEP = SLOTS / 2 + 1;
 
     private static final int HINTS = 1024;

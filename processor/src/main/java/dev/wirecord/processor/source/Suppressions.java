@@ -31,8 +31,8 @@ public final class Suppressions {
                 .flatMap(Suppressions::classes)
                 .map(name -> elements.getTypeElement(name.canonicalName()))
                 .toList();
-        // javac ignores "all", and so do Error Prone 2.18 and some setups of the Checker Framework. They need the names
-        // below.
+        // javac ignores "all", and so do Error Prone 2.18 and some setups of the Checker Framework. They need
+        // the names below.
         List<String> warnings = new ArrayList<>(List.of("all"));
         if (records.stream().anyMatch(this::isDeprecated)) {
             warnings.add("deprecation");

@@ -32,9 +32,9 @@ public final class Main {
                     USAGE + ", with -Djavax.net.ssl.keyStore and -Djavax.net.ssl.trustStore");
         }
         checkTrustStore(trustStore);
-        // The JDK's logger opens the time zone database for its first message. If that message is "too many open
-        // files",
-        // opening it fails, and the logger throws an Error from then on, which ends a Netty event loop.
+        // The JDK's logger opens the time zone database for its first message. If that message is "too many
+        // open files", opening it fails, and the logger throws an Error from then on, which ends a Netty event
+        // loop.
         ZoneId.systemDefault();
         List<Gateway.Route> routes =
                 Arrays.stream(args).skip(1).map(Main::route).toList();

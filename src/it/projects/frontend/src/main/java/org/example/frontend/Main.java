@@ -24,9 +24,9 @@ public final class Main {
     }
 
     static void listen(InetSocketAddress address, List<Filter> filters) {
-        // The JDK's logger opens the time zone database for its first message. If that message is "too many open
-        // files",
-        // opening it fails, and the logger throws an Error from then on, which ends a Netty event loop.
+        // The JDK's logger opens the time zone database for its first message. If that message is "too many
+        // open files", opening it fails, and the logger throws an Error from then on, which ends a Netty event
+        // loop.
         ZoneId.systemDefault();
         // Without request timeouts, a JoinGroup could not wait for the other members.
         FilterChain chain = FilterChain.of(filters).withRequestTimeouts(true);

@@ -307,8 +307,8 @@ public final class InFlightRequests {
 
     private void receive(ByteBuffer frame, ThrottleTimes throttleTimes) {
         Exchange exchange = conversation.response(frame);
-        // Conversation.answer would store the response in the exchange, which the writer holds until its batch is
-        // written.
+        // Conversation.answer would store the response in the exchange, which the writer holds until its batch
+        // is written.
         conversation.abandon(exchange);
         int throttleMs = throttleTimes.millis(exchange.id(), frame);
         if (throttleMs > 0) {
