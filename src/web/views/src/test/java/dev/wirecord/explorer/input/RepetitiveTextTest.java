@@ -61,13 +61,20 @@ class RepetitiveTextTest {
     }
 
     @Test
-    void theLimitOnRepetitionsCountsEveryByteOfALongNumber() {
+    void theLimitOnRepetitionsCountsALongNumberByItsLength() {
         String text = "{0x" + "00".repeat(20_000) + " <repeats 1000000 times>}";
 
         String message =
                 assertThrows(InputException.class, () -> BytesText.read(text)).getMessage();
 
         assertTrue(message.endsWith("The total of all repetitions exceeds the limit of 16777216 bytes."), message);
+    }
+
+    @Test
+    void aRepeatedWordCountsOnceTowardsTheLimit() {
+        assertEquals(
+                20_000_000,
+                BytesText.read("{0x0000000000000000 <repeats 2500000 times>}").bytes().length);
     }
 
     @Test

@@ -254,15 +254,15 @@ final class LiteralReader {
         } else {
             hasLogPrefix |= text.startsWith(":", at) && isBeforeDigit(at + 1);
             int end = at;
-            // A hex number has a byte for every two digits after its prefix.
-            for (int left = repeats(Math.max(1, (end - start - 2) / 2)); left > 0; left--) {
+            // gdb repeats values of up to 64 bits. A longer number counts once for every 16 digits after its prefix.
+            for (int left = repeats(Math.max(1, (end - start - 2) / 16)); left > 0; left--) {
                 numbers.add(start, end);
             }
         }
     }
 
-    /** Returns how often a value of the given size occurs, which gdb prints after a repeated one. */
-    private int repeats(int valueBytes) {
+    /** Returns how often a value occurs, which gdb prints after a repeated one. Each time counts {@code weight} towards the limit. */
+    private int repeats(int weight) {
         int start = at + REPEATS.length();
         int end = start;
         while (text.startsWith(REPEATS, at) && isBeforeDigit(end)) {
@@ -272,7 +272,7 @@ final class LiteralReader {
         if (times < 0) {
             return 1;
         }
-        repeated += (long) times * valueBytes;
+        repeated += (long) times * weight;
         if (repeated > MAX_REPEATED) {
             throw InputException.at(
                     text, at, "The total of all repetitions exceeds the limit of " + MAX_REPEATED + " bytes.");
