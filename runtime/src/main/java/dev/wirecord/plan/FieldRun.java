@@ -11,6 +11,8 @@ import java.util.List;
  */
 final class FieldRun {
 
+    private static final int MAX_SHORTCUT_LIMIT = 1 << 30;
+
     /** A variable-size field and the fixed-size bytes before it. */
     private static final class Hop {
 
@@ -72,20 +74,19 @@ final class FieldRun {
     }
 
     private void skipVariableSize(FrameCursor in, int times) {
-        int limit = in.limit();
-        // This may pass the limit by a few fields. Every read checks it first, and seek reports it. The checks
-        // subtract, because the position overflows in a frame of nearly 2 GiB, and a long would slow the loop
-        // down.
+        // In a larger frame the position could overflow, so no shortcut applies there, and the cursor reads each field.
+        int limit = in.limit() <= MAX_SHORTCUT_LIMIT ? in.limit() : Integer.MIN_VALUE;
+        // This may pass the limit by a few fields. Every read checks it first, and seek reports it.
         int at = in.position();
         for (int i = 0; i < times; i++) {
             for (Hop hop : hops) {
                 at += hop.gap;
-                int first = limit - at > 0 ? in.get(at) : Byte.MIN_VALUE;
+                int first = at < limit ? in.get(at) : Byte.MIN_VALUE;
                 if (first > 1 && hop.unit != 0) {
                     at += 1 + (first - 1) * hop.unit;
                 } else if (first <= 1 && first >= hop.lowestEmpty) {
                     at++;
-                } else if (first < 0 && hop.isPayload && limit - at > 1 && in.get(at + 1) > 0) {
+                } else if (first < 0 && hop.isPayload && at + 1 < limit && in.get(at + 1) > 0) {
                     int length = ((first & 0x7f) | in.get(at + 1) << 7) - 1;
                     in.notePayload(length);
                     at += 2 + length;
@@ -97,7 +98,7 @@ final class FieldRun {
             }
             at += lastGap;
             if (includesTagSection) {
-                if (limit - at > 0 && in.get(at) == 0) {
+                if (at < limit && in.get(at) == 0) {
                     at++;
                 } else {
                     in.seek(at);
