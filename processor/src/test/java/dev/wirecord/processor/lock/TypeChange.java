@@ -11,8 +11,8 @@ import javax.tools.JavaFileObject;
  * @param released the type in the old release, with its annotation
  * @param edited the type that the user wants, with its annotation
  * @param values Java expressions of the new type: two that the old type can hold, followed by some that it cannot
- * @param toNew converts {@code old} to the new type
- * @param toOld converts {@code value} to the nearest value of the old type
+ * @param toNew converts the variable "old" to the new type
+ * @param toOld converts the variable "value" to the nearest value of the old type
  */
 record TypeChange(String released, String edited, String values, String toNew, String toOld) {
 

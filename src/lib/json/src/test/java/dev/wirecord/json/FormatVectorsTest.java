@@ -110,8 +110,7 @@ class FormatVectorsTest {
             @KafkaField(absent = "-1") OptionalInt epoch,
             @KafkaField(nullable = "0+") @Nullable Point home,
 
-            @KafkaField(tag = 0, versions = "1+", nullable = "1+") @Nullable
-            Point away) {}
+            @KafkaField(tag = 0, versions = "1+", nullable = "1+") @Nullable Point away) {}
 
     @KafkaEvent
     record Sorted(

@@ -2,10 +2,10 @@ package dev.wirecord.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.ApiVersionsRequest;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatResponse;
-import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.filter.Filter;
 import java.io.IOException;
