@@ -20,18 +20,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PooledWriterTest {
 
     private static final int LARGE = 1 << 20;
-
-    // A large message returns the thread to the first slot, wherever an earlier test has moved it.
-    @BeforeEach
-    void startAtTheFirstSlot() {
-        write(LARGE);
-    }
 
     @Test
     void threadsThatTakeTurnsAllocateNoLargeBuffer() throws Exception {
@@ -40,7 +33,7 @@ class PooledWriterTest {
         for (int i = 0; i < 1024; i++) {
             onNewThread(() -> write(65 * 1024));
         }
-        ByteWriter shared = write(LARGE);
+        ByteWriter shared = writeLargeInFirstSlot();
 
         for (int i = 0; i < 100; i++) {
             long allocated = onNewThread(() -> Allocation.once(() -> write(message)));
@@ -51,7 +44,7 @@ class PooledWriterTest {
 
     @Test
     void aThreadThatContentionHasMovedReturnsToTheSharedBuffer() throws Exception {
-        ByteWriter shared = write(LARGE);
+        ByteWriter shared = writeLargeInFirstSlot();
         PooledWriter held = PooledWriter.acquire();
 
         ByteWriter second = onNewThread(() -> {
@@ -118,16 +111,16 @@ class PooledWriterTest {
 
     @Test
     void threadsThatMeetABusySlotMoveToSeparateWriters() throws Exception {
-        Set<ByteWriter> used = new HashSet<>();
+        Set<PooledWriter> used = new HashSet<>();
         for (int id = 1; id <= 16; id++) {
-            Set<ByteWriter> own = callWithId(id, () -> {
+            Set<PooledWriter> own = callWithId(id, () -> {
                 write(65 * 1024);
                 // The first nested call meets the first slot busy, and moves the thread away from it.
-                writersOfNestedCalls(1);
-                return writersOfNestedCalls(10);
+                slotsOfNestedCalls(1);
+                return slotsOfNestedCalls(10);
             });
 
-            assertTrue(Collections.disjoint(used, own), "thread " + id + " got a writer of an earlier thread");
+            assertTrue(Collections.disjoint(used, own), "thread " + id + " got a slot of an earlier thread");
             used.addAll(own);
         }
     }
@@ -135,7 +128,7 @@ class PooledWriterTest {
     @Test
     void repeatedNestedCallsReuseTheSameFewWriters() {
         // The first slot, and the two that the thread moves to.
-        assertTrue(writersOfNestedCalls(1000).size() <= 3);
+        assertTrue(slotsOfNestedCalls(1000).size() <= 3);
     }
 
     @Test
@@ -160,7 +153,7 @@ class PooledWriterTest {
 
     @Test
     void aLargeWriterIsReusedUntilItIsCollected() {
-        ByteWriter large = write(LARGE);
+        ByteWriter large = writeLargeInFirstSlot();
 
         assertSame(large, write(10));
         assertSame(large, write(LARGE));
@@ -180,7 +173,7 @@ class PooledWriterTest {
 
     @Test
     void aLargeWriterIsDroppedAfterManySmallMessages() {
-        ByteWriter large = write(LARGE);
+        ByteWriter large = writeLargeInFirstSlot();
 
         for (int i = 0; i < 1000; i++) {
             write(10);
@@ -189,18 +182,25 @@ class PooledWriterTest {
         assertNotSame(large, write(10));
     }
 
-    private static Set<ByteWriter> writersOfNestedCalls(int calls) {
-        Set<ByteWriter> writers = new HashSet<>();
+    private static Set<PooledWriter> slotsOfNestedCalls(int calls) {
+        Set<PooledWriter> slots = new HashSet<>();
         for (int i = 0; i < calls; i++) {
             PooledWriter outer = PooledWriter.acquire();
-            try {
-                writers.add(outer.writer());
-                writers.add(write(10));
-            } finally {
-                outer.release();
-            }
+            PooledWriter inner = PooledWriter.acquire();
+            inner.release();
+            outer.release();
+            slots.addAll(List.of(outer, inner));
         }
-        return writers;
+        return slots;
+    }
+
+    /**
+     * Returns the large writer of the first slot. An earlier test may have moved this thread's hint, which the first large
+     * message resets. A {@code @BeforeEach} method cannot do that, because its timeout runs it on another thread.
+     */
+    private static ByteWriter writeLargeInFirstSlot() {
+        write(LARGE);
+        return write(LARGE);
     }
 
     private static void nest(int depth) {
