@@ -54,6 +54,24 @@ class LockWorkflowTest extends LockScriptFixture {
         assertPasses(CI);
     }
 
+    /** Starts a real javac, because relative paths depend on the working directory of its process. */
+    @Test
+    void theLockAndItsBaseMayHaveRelativePaths() throws Exception {
+        Result reverted = run("""
+                git show origin/main:wire.lock > base.lock
+                "$JAVAC" -J-XX:TieredStopAtLevel=1 -proc:only -d "$OUTPUT" \\
+                    -Awirecord.lock=wire.lock -Awirecord.lock.mode=check -Awirecord.lock.base=base.lock Order.java
+                """);
+        assertEquals(1, reverted.status());
+        assertTrue(reverted.output().contains("[LockBaseChanged]"), reverted.output());
+
+        assertPasses("""
+                rm wire.lock &&
+                "$JAVAC" -J-XX:TieredStopAtLevel=1 -proc:only -d "$OUTPUT" -Awirecord.lock=wire.lock Order.java &&
+                git diff --exit-code wire.lock
+                """);
+    }
+
     @Test
     void aTrailerOrANewLockPasses() throws Exception {
         assertPasses("git commit -q --allow-empty -m 'Free tag 0' -m 'Wire-Lock-Override: never deployed'");
