@@ -102,13 +102,18 @@ final class MessagePipeline {
             return model;
         }
         // The other problems are only symptoms.
-        diagnostics = new Diagnostics();
-        PackageElement home = elements.getPackageOf(type);
+        diagnostics = staleClasses(elements.getPackageOf(type));
+        return Optional.empty();
+    }
+
+    /** Returns the error for a package whose schemas cannot be imported over its old classes. */
+    static Diagnostics staleClasses(PackageElement home) {
+        Diagnostics diagnostics = new Diagnostics();
         diagnostics.report(
                 DeclarationReader.anchor(home, KafkaSchemas.class),
                 Problem.SCHEMA_CLASSES_STALE,
                 home.getQualifiedName());
-        return Optional.empty();
+        return diagnostics;
     }
 
     private Optional<MessageModel> model(TypeElement type) {
@@ -164,7 +169,8 @@ final class MessagePipeline {
     }
 
     /** Returns the event that the message is a copy of, or null. */
-    @Nullable Original original() {
+    @Nullable
+    Original original() {
         return original;
     }
 

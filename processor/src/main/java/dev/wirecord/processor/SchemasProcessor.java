@@ -92,6 +92,10 @@ public final class SchemasProcessor extends AbstractProcessor {
         SourceWriter writer = new SourceWriter(processingEnv, SchemasProcessor.class.getName(), reporter);
         Suppressions suppressions = new Suppressions(processingEnv.getElementUtils());
         List<MessageModel> messages = schemas.models();
+        if (messages.stream().anyMatch(message -> ImportedRecords.crashesJavac(processingEnv, compiled, message))) {
+            reporter.print(MessagePipeline.staleClasses(schemas.element()), processingEnv.getMessager());
+            return;
+        }
         Map<ClassName, ReleasedMembers> members = schemas.members();
         for (MessageModel message : messages) {
             ImportedRecords.add(processingEnv, message);

@@ -16,6 +16,8 @@ import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A compilation over old classes gives the result of a clean one, or an error that advises cleaning. */
 public class OldClassesTest {
@@ -75,6 +77,53 @@ public class OldClassesTest {
     private static void assertAdvisesCleaning(String log) {
         assertTrue(log.contains("[SchemaClassesStale]") && log.contains("mvn clean"), log);
         assertTrue(log.strip().endsWith("1 error"), log);
+    }
+
+    /** An int32 needs no annotation, and a uint16 does. javac 21 crashes if it compiles that edit. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theFirstAnnotationOfAComponentGivesThatError(boolean isNested) throws IOException {
+        Workspace workspace = importing("classes");
+        assertEquals("", workspace.compile(importerOf("int32", isNested)));
+
+        String log = workspace.compile(importerOf("uint16", isNested));
+
+        // javac 25 does not load the old class of a nested record.
+        if (isNested && Runtime.version().feature() >= 25) {
+            assertEquals("", log);
+        } else {
+            assertAdvisesCleaning(log);
+        }
+        assertEquals("", importing("clean").compile(importerOf("uint16", isNested)));
+    }
+
+    @Test
+    void anUnchangedSchemaIsImportedOverItsGeneratedSource() throws IOException {
+        Workspace workspace = importing("classes").withOption("-Xprefer:source").withOption("-implicit:class");
+        Path importer = importerOf("uint16", true);
+        assertEquals("", workspace.compile(importer));
+
+        assertEquals("", workspace.compile(importer));
+    }
+
+    private Workspace importing(String output) throws IOException {
+        return new Workspace(Files.createDirectory(directory.resolve(output)))
+                .withOption("-Awirecord.schemas=" + directory);
+    }
+
+    /** Writes a schema with one number, and returns the source that imports it. */
+    private Path importerOf(String type, boolean isNested) throws IOException {
+        String lane = """
+            { "name": "Lane", "type": "%s", "versions": "0+" }
+            """.formatted(type);
+        String cars = """
+            { "name": "Cars", "type": "[]Car", "versions": "0+", "fields": [%s] }
+            """.formatted(lane);
+        Files.writeString(directory.resolve("Gate.json"), """
+            { "type": "data", "name": "Gate", "validVersions": "0", "flexibleVersions": "none", "fields": [%s] }
+            """.formatted(isNested ? cars : lane));
+        return Files.writeString(
+                directory.resolve("package-info.java"), "@dev.wirecord.annotation.KafkaSchemas package gate;");
     }
 
     @Test
