@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.processor.fixture.Workspace;
@@ -15,14 +16,19 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Copies, renames, moves and deletes a message, and then compiles none of the others. */
 class PartialBuildsTest {
+
+    private static final String HEADER = "package shop; import dev.wirecord.annotation.*;\n";
 
     @TempDir
     private Path root;
@@ -143,14 +149,66 @@ class PartialBuildsTest {
     }
 
     @Test
-    void aFailedBuildThatUnlistsAMessageDeletesItsGeneratedClasses() throws IOException {
+    void aRemovedMessageKeepsItsGeneratedClassesUntilABuildSucceeds() throws IOException {
         delete("GetRequest");
 
         String log = workspace(classes)
                 .compile(write("PutRequest", declaration("PutRequest", 1002) + " class Typo { int i = j; }"));
 
         assertTrue(log.contains("cannot find symbol"), log);
+        assertClasses("shop", "GetRequest{Builder,Codec}.class", "GetRequestBuilder", "GetRequestCodec");
+
+        assertEquals("", workspace(classes).compile(request("PutRequest", 1002)));
         assertClasses("shop", "GetRequest*");
+        assertRegistry("PutRequest");
+    }
+
+    /** sbt restores the old classes after a failure, and compiles nothing after the undo. The first request names the provider. */
+    @ParameterizedTest
+    @CsvSource({"PutRequest, 1002, GetRequest, 1001", "GetRequest, 1001, PutRequest, 1002"})
+    void aRenameThatFailsAndIsUndoneKeepsTheCodec(String name, int key, String other, int otherKey) throws IOException {
+        app = workspace(classes);
+        assertEquals("", app.compile(withoutPath(name, key), withoutPath(other, otherKey)));
+        Path classFile = classes.resolve("shop/" + name + ".class");
+        Path backup = Files.move(classFile, root.resolve("backup"));
+
+        String log = app.compile(
+                withoutPath("Main", "class Main { Object first = new " + name + "(7); }"),
+                withoutPath("StoreRequest", key));
+        assertTrue(log.contains("cannot find symbol"), log);
+        Files.move(backup, classFile);
+
+        assertDecodes(name, key);
+        assertEquals("", app.compile(withoutPath(other, otherKey)));
+        assertDecodes(name, key);
+        assertRegistry("GetRequest", "PutRequest");
+    }
+
+    @Test
+    void aMovedMessageLosesItsGeneratedClassesAlthoughTheIndexHasNoSourcePaths() throws IOException {
+        app = workspace(classes);
+        assertEquals("", app.compile(withoutPath("GetRequest", 1001), withoutPath("PutRequest", 1002)));
+        Workspace api = workspace(Files.createDirectory(root.resolve("api")));
+        assertEquals("", api.compile(withoutPath("GetRequest", 1001)));
+        delete("GetRequest");
+
+        assertEquals("", app.with(api).compile(withoutPath("PutRequest", 1002)));
+
+        assertClasses("shop", "GetRequest*");
+        assertDecodes("GetRequest", 1001);
+    }
+
+    @Test
+    void theCodecOfAClassInAnotherDirectorySurvivesASecondCompilation() throws IOException {
+        Workspace library =
+                workspace(Files.createDirectory(root.resolve("library"))).withOption("-proc:none");
+        assertEquals("", library.compile(request("AddRequest", 1003)));
+        app = workspace(classes).with(library);
+        assertEquals("", app.processClass("shop.AddRequest"));
+
+        assertEquals("", app.compile(source("PutRequest")));
+
+        assertClasses("shop", "AddRequestCodec.class", "AddRequestCodec");
     }
 
     @Test
@@ -365,6 +423,21 @@ class PartialBuildsTest {
                         .toList());
     }
 
+    private void assertDecodes(String name, int apiKey) {
+        Object request =
+                CodecRegistry.load(app.classLoader()).request(apiKey, 0).decode(new byte[] {0, 0, 0, 7});
+        assertEquals(name + "[id=7]", request.toString());
+    }
+
+    private static JavaFileObject withoutPath(String name, int apiKey) {
+        return withoutPath(name, declaration(name, apiKey));
+    }
+
+    /** Returns a source that has no file URI, like those that sbt passes to javac. */
+    private static JavaFileObject withoutPath(String name, String body) {
+        return JavaFileObjects.forSourceString("shop." + name, HEADER + body);
+    }
+
     private static Workspace workspace(Path output) throws IOException {
         Path generated = Files.createDirectories(Path.of(output + "-generated"));
         return new Workspace(output).withOption("-s").withOption(generated.toString());
@@ -384,7 +457,7 @@ class PartialBuildsTest {
     }
 
     private Path write(String name, String body) throws IOException {
-        return Files.writeString(source(name), "package shop; import dev.wirecord.annotation.*;\n" + body);
+        return Files.writeString(source(name), HEADER + body);
     }
 
     private static Path backdate(Path source) throws IOException {

@@ -29,7 +29,7 @@ public final class JavacOutcome implements TaskListener {
     private boolean analyzed;
     private @Nullable Runnable action;
     private @Nullable Runnable failure;
-    private Runnable end = () -> {};
+    private @Nullable Runnable rollback;
 
     private JavacOutcome(@Nullable JavacTask task) {
         this.task = task;
@@ -73,9 +73,9 @@ public final class JavacOutcome implements TaskListener {
         });
     }
 
-    /** Sets the action to run at the end of the compilation, even if it has failed. */
-    public void onEnd(Runnable end) {
-        this.end = end;
+    /** Sets the action to run at the end of a failed compilation. */
+    public void onFailure(Runnable rollback) {
+        this.rollback = rollback;
     }
 
     /** Returns whether javac has written a class. That includes those whose source it found on the source path. */
@@ -122,7 +122,9 @@ public final class JavacOutcome implements TaskListener {
                 if (action != null && hasSucceeded()) {
                     action.run();
                 }
-                end.run();
+                if (rollback != null && !hasSucceeded()) {
+                    rollback.run();
+                }
             }
             default -> {}
         }

@@ -141,19 +141,40 @@ public final class MessageIndex {
 
     /** Writes the index for the next compilation, which finds it if classes are written to files. */
     public void write(Collection<TypeElement> messages) {
+        write(messages, List.of());
+    }
+
+    /** Writes an index that also keeps the lines of some removed messages. */
+    void write(Collection<TypeElement> messages, List<String> removed) {
         if (output.folder().isPresent()) {
-            output.write(FILE, text(messages));
+            String kept = removed.stream()
+                    .map(name -> line(name, sources.getOrDefault(name, "")))
+                    .collect(Collectors.joining());
+            output.write(FILE, text(messages) + kept);
         }
     }
 
     /** Returns the content of an index with these messages. */
     String text(Collection<TypeElement> messages) {
-        StringBuilder text = new StringBuilder();
-        for (TypeElement message : messages) {
-            String source = source(message);
-            text.append(message).append(source.isEmpty() ? "" : "\t" + source).append('\n');
-        }
-        return text.toString();
+        return messages.stream()
+                .filter(message -> !isLibraryClass(message))
+                .map(message -> line(message.toString(), source(message)))
+                .collect(Collectors.joining());
+    }
+
+    private static String line(String name, String source) {
+        return name + (source.isEmpty() ? "" : "\t" + source) + "\n";
+    }
+
+    /**
+     * Returns whether javac has read a message from a class file outside the output directory. If the index listed that
+     * message, the next compilation would treat its missing class as a removal, and delete its codec.
+     */
+    private boolean isLibraryClass(TypeElement message) {
+        return !output.has(message)
+                && JavacEnvironment.unwrap(environment)
+                        .filter(javac -> JavacSources.of(message, javac).isEmpty())
+                        .isPresent();
     }
 
     private String source(TypeElement message) {

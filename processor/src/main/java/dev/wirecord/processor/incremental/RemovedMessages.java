@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Updates the output directory after messages were deleted or moved. IntelliJ's builder then deletes their classes, but keeps
  * the generated ones, and compiles none of the other messages.
  *
- * <p>A message loses its generated classes when it leaves the index, provided that its own class is gone and is not being
- * compiled. They would otherwise hide those of the module to which it has moved, and no later build would know about them.
+ * <p>A removed message stays in the index until a compilation succeeds, and then loses its generated classes, which would hide
+ * those of the module to which it has moved. A failed compilation deletes nothing, because sbt then restores the old classes,
+ * and compiles nothing if the user undoes the edit.
  */
 public final class RemovedMessages {
 
@@ -37,6 +38,7 @@ public final class RemovedMessages {
     private final ClassOutput output;
     private final MessageIndex index;
     private final List<String> names;
+    private final List<String> previousProviders;
     private @Nullable JavacOutcome outcome;
 
     /** Finds the messages, in the first round. Under other compilers than javac, there are none. */
@@ -48,6 +50,7 @@ public final class RemovedMessages {
         this.output = output;
         this.index = index;
         this.names = javac == null ? List.of() : index.removed(compiled);
+        this.previousProviders = index.names().isEmpty() ? List.of() : output.providers();
         if (javac != null && !index.names().isEmpty()) {
             outcome = JavacOutcome.listen(javac);
         }
@@ -79,36 +82,59 @@ public final class RemovedMessages {
         Stream<String> lines = providers.isEmpty()
                 ? output.providers().stream().filter(this::isHandWritten)
                 : providers.stream().map(ClassName::reflectionName);
-        String service = lines.map(name -> name + "\n").collect(Collectors.joining());
-        String messages = index.text(remaining);
+        String service = serviceFile(lines);
         JavacOutcome javac = requireNonNull(outcome);
-        Runnable deletion = deletion(javac, remaining);
+        Runnable removal = removal(javac, remaining);
         javac.onClassesWritten(() -> {
             replace(ClassOutput.SERVICE, service);
-            replace(MessageIndex.FILE, messages);
-            deletion.run();
+            removal.run();
         });
     }
 
-    /** Schedules the deletion of what was generated for the messages that a newly written index lacks. */
-    public void deleteUnlisted(List<TypeElement> listed) {
-        if (outcome != null) {
-            outcome.onEnd(deletion(outcome, listed));
+    /** Writes the index of a compilation that has messages, and schedules the removal of those whose class is gone. */
+    public void writeIndex(List<TypeElement> listed) {
+        Set<String> kept = namesOf(listed);
+        List<String> gone = index.names().stream()
+                .filter(name -> !kept.contains(name) && !output.has(name))
+                .toList();
+        JavacOutcome javac = outcome;
+        if (javac == null || gone.isEmpty()) {
+            index.write(listed);
+            return;
         }
+        index.write(listed, gone);
+        javac.onSuccess(removal(javac, listed));
+        // A provider is named after its first message, so the new service file can name a class that was never written.
+        javac.onFailure(() -> replace(ClassOutput.SERVICE, serviceFile(previousProviders.stream())));
     }
 
-    /** Returns the action that deletes generated classes. It must wait until javac can no longer read them. */
-    private Runnable deletion(JavacOutcome javac, List<TypeElement> listed) {
-        Set<String> kept = listed.stream().map(TypeElement::toString).collect(Collectors.toSet());
+    /**
+     * Returns the action that removes all other messages from the index, and deletes their generated classes. It must wait
+     * until javac can no longer read those classes.
+     */
+    private Runnable removal(JavacOutcome javac, List<TypeElement> listed) {
+        String messages = index.text(listed);
+        Set<String> kept = namesOf(listed);
         List<String> unlisted = index.names().stream()
                 .filter(name -> !kept.contains(name) && !isCompiled(name))
                 .toList();
         Set<String> sources = compiled.types();
         // An imported record is generated too, and its name can end like that of an index or a builder.
         Predicate<String> isKept = name -> kept.contains(name) || sources.contains(name) || javac.hasWritten(name);
-        return () -> unlisted.stream()
-                .filter(name -> !output.has(name))
-                .forEach(name -> GeneratedClasses.delete(output.folder().orElseThrow(), name, isKept));
+        return () -> {
+            unlisted.stream()
+                    .filter(name -> !output.has(name))
+                    .forEach(name -> GeneratedClasses.delete(output.folder().orElseThrow(), name, isKept));
+            replace(MessageIndex.FILE, messages);
+        };
+    }
+
+    private static Set<String> namesOf(List<TypeElement> types) {
+        return types.stream().map(TypeElement::toString).collect(Collectors.toSet());
+    }
+
+    private static String serviceFile(Stream<String> providers) {
+        return providers.map(name -> name + "\n").collect(Collectors.joining());
     }
 
     private boolean isCompiled(String name) {
