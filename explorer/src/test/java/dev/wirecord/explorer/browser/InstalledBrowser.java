@@ -44,7 +44,7 @@ final class InstalledBrowser implements ExecutionCondition {
         try (FileChannel lock = FileChannel.open(Path.of("target", "browser.lock"), CREATE, WRITE)) {
             // apt-get fails if another test JVM is running it.
             lock.lock();
-            Process script = new ProcessBuilder("src/test/bin/browser")
+            Process script = new ProcessBuilder("bash", "src/test/bin/browser")
                     .redirectErrorStream(true)
                     .start();
             List<String> output = script.inputReader(UTF_8).lines().toList();

@@ -35,12 +35,12 @@ class ClassPathIT {
         run(0, "", bin + "/jar", "cf", lib + "/shop.jar", "-C", classes.toString(), ".");
         String launcher = "src/main/bin/wirecord";
 
-        assertContains(run(0, lib + "/*", launcher, "schema", "Order", "--json"), "Item");
-        assertContains(run(0, "missing", launcher, "-cp", lib + "/*:" + classes, "schema", "Order"), "Item");
+        assertContains(run(0, lib + "/*", "sh", launcher, "schema", "Order", "--json"), "Item");
+        assertContains(run(0, "missing", "sh", launcher, "-cp", lib + "/*:" + classes, "schema", "Order"), "Item");
         assertContains(
                 run(0, "", bin + "/java", "-jar", "target/wirecord.jar", "schema", "Order", "-cp", lib + "/shop.jar"),
                 "Item");
-        assertContains(run(2, "missing", launcher, "apis"), "WIRECORD_CLASSPATH: missing does not exist");
+        assertContains(run(2, "missing", "sh", launcher, "apis"), "WIRECORD_CLASSPATH: missing does not exist");
     }
 
     private String run(int exitCode, String classPathVariable, String... command) throws Exception {

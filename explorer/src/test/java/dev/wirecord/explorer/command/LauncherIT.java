@@ -66,7 +66,8 @@ class LauncherIT {
     }
 
     private static Process start(Path javaHome, String... arguments) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder("src/main/bin/wirecord").redirectErrorStream(true);
+        // Through sh, because extracting a source archive can drop the executable bit.
+        ProcessBuilder builder = new ProcessBuilder("sh", "src/main/bin/wirecord").redirectErrorStream(true);
         builder.command().addAll(List.of(arguments));
         builder.environment().put("JAVA_HOME", javaHome.toString());
         return builder.start();
