@@ -14,25 +14,45 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           # .ci/run clones this checkout.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one becomes the default; some processor tests need the other.
+          # The last one becomes the default; some processor tests need the others.
           java-version: |
+            21
             25
             17
           cache: maven
       - name: Install the Eclipse JDT language server
         run: |
           "$CONDA/bin/conda" create --quiet --yes --prefix "$RUNNER_TEMP/jdtls" --no-deps --override-channels --channel conda-forge jdtls=1.57.0
-      - run: OTHER_JDK="$JAVA_HOME_25_X64" JDTLS_HOME="$RUNNER_TEMP/jdtls/libexec/jdtls" .ci/run
+      - run: JDK21_HOME="$JAVA_HOME_21_X64" JDK25_HOME="$JAVA_HOME_25_X64" JDTLS_HOME="$RUNNER_TEMP/jdtls/libexec/jdtls" .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: reports
           path: /tmp/wirecord-reports.*
+
+  # The README's test command on the later JDKs that it supports.
+  later-jdk:
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [21, 25]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: mvn -B verify
