@@ -46,7 +46,7 @@ public class AfterLargeFrame {
     /** Builds the profile and the requests, and verifies that both sides gather the same bytes. */
     @Setup(Level.Trial)
     public void setUp() {
-        Profile.make(profile);
+        FrameProfile.make(frames, profile);
         Draw draw = Draw.ascii(1);
         CommonApi api = CommonApi.PRODUCE;
         large = Exchange.of(frames, api, PayloadMessages.produceById(draw, 2), draw);

@@ -10,12 +10,8 @@ import dev.wirecord.kafka.KafkaCodecs;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
-import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -26,11 +22,13 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
 
 /** Decodes Produce requests and Fetch responses, header included, from direct buffers. Neither side copies records. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Warmup(iterations = 60)
 public class DirectBuffers {
 
     private static final int SLOTS = 8;
@@ -82,7 +80,7 @@ public class DirectBuffers {
     /** Builds the profile and the frames, and verifies that both sides decode the message that was encoded. */
     @Setup(Level.Trial)
     public void setUp() {
-        Profile.make(profile);
+        FrameProfile.make(frames, profile);
         for (int i = 0; i < SLOTS; i++) {
             Object message = shape.message(Draw.ascii(i));
             byte[] frame = shape.api == ApiKeys.PRODUCE
@@ -134,12 +132,10 @@ public class DirectBuffers {
     }
 
     private Message readKafka(ByteBuffer frame) {
-        ByteBufferAccessor in = new ByteBufferAccessor(frame.position(Integer.BYTES));
-        if (shape.api == ApiKeys.PRODUCE) {
-            header = new RequestHeaderData(in, headerVersion());
-            return new ProduceRequestData(in, shape.version);
-        }
-        header = new ResponseHeaderData(in, headerVersion());
-        return new FetchResponseData(in, shape.version);
+        KafkaFrames.Frame<?> decoded = shape.api == ApiKeys.PRODUCE
+                ? KafkaFrames.decodeRequest(frame)
+                : KafkaFrames.decodeResponse(frame, shape.api.id, shape.version);
+        header = decoded.header();
+        return decoded.body();
     }
 }

@@ -30,7 +30,16 @@ public class HeartbeatFrames {
 
     private static final int SLOTS = 64;
 
-    /** How often other messages are encoded and decoded first. */
+    /** What both libraries encode and decode before the measurement. */
+    public enum Traffic {
+        MIXED,
+        HEARTBEAT_ONLY
+    }
+
+    @Param
+    public Traffic traffic;
+
+    /** How often other messages are encoded and decoded first, for mixed traffic. */
     @Param("2000")
     public int profile;
 
@@ -43,7 +52,9 @@ public class HeartbeatFrames {
 
     @Setup(Level.Trial)
     public void setUp() {
-        Profile.make(profile);
+        if (traffic == Traffic.MIXED) {
+            FrameProfile.make(frames, profile);
+        }
         Draw draw = Draw.ascii(1);
         for (int i = 0; i < SLOTS; i++) {
             Exchange exchange = Exchange.of(frames, CommonApi.HEARTBEAT, CommonApi.HEARTBEAT.request(draw), draw);

@@ -26,11 +26,13 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
 
 /** Writes a Produce request without copying its records, as the buffers that a socket needs. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Warmup(iterations = 60)
 public class RequestFrames {
 
     private static final int SLOTS = 8;
@@ -50,7 +52,7 @@ public class RequestFrames {
     /** Makes the profile and the messages, and compares the frames. */
     @Setup(Level.Trial)
     public void setUp() {
-        Profile.make(profile);
+        FrameProfile.make(frames, profile);
         Subject<ProduceRequest> produces =
                 Subject.of(ProduceRequest.class, 9, PayloadMessages::produce, ProduceRequestData::new, null);
         for (int i = 0; i < SLOTS; i++) {
