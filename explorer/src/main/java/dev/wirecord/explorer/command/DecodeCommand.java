@@ -131,13 +131,14 @@ public final class DecodeCommand implements Callable<Integer> {
         }
         MessageTree tree = found.tree();
         err.println(tree.title());
-        // A valid body covers all of its input, except for a version prefix, which the advice reports.
-        boolean isData = tree.schema().type() == MessageType.DATA;
-        if (isData) {
+        // A valid body covers all of its input, except for a stored prefix, which the advice reports.
+        MessageType type = tree.schema().type();
+        boolean isBody = type != MessageType.REQUEST && type != MessageType.RESPONSE;
+        if (isBody) {
             found.advice().forEach(err::println);
         }
         message.warnIfInferred(found);
-        sayWhatIsLeftOut(tree, isData ? tree.root().size() : given.bytes().length, err);
+        sayWhatIsLeftOut(tree, isBody ? tree.root().size() : given.bytes().length, err);
         warnAboutNextFrame(frames, err);
         spec.commandLine().getOut().println(JsonTexts.print(toJson(tree)));
         return ExitCodes.SOUND;

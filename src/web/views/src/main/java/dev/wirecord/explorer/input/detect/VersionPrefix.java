@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/** Detects the int16 version that precedes a data message wherever it is stored, as in the consumer protocol. */
+/** Explains a stored message after its prefix, which is usually an int16 version, as in the consumer protocol. */
 public final class VersionPrefix {
 
     static final String NEWLINE_IGNORED = "The newline after the value is ignored.";
@@ -24,7 +24,7 @@ public final class VersionPrefix {
     private VersionPrefix() {}
 
     /**
-     * Retries an invalid data message without its first two bytes, if they are one of its versions.
+     * Retries an invalid body without its first bytes, if they are the {@link StoredPrefix} of its message.
      *
      * @param tree the explanation of all the bytes as the message
      * @param explainer explains a body in a version
@@ -32,20 +32,18 @@ public final class VersionPrefix {
     public static Recognition check(
             MessageTree tree, byte[] bytes, BiFunction<byte[], Integer, MessageTree> explainer) {
         MessageSchema schema = tree.schema();
-        if (tree.isSound() || schema == null || schema.type() != MessageType.DATA || bytes.length < Short.BYTES) {
+        StoredPrefix prefix = tree.isSound() || schema == null
+                ? null
+                : StoredPrefix.read(schema, tree.version(), bytes).orElse(null);
+        if (prefix == null) {
             return body(tree, List.of());
         }
-        int version = BigEndian.getShort(bytes, 0);
-        if (!schema.versions().contains(version)) {
-            return body(tree, List.of());
-        }
-        MessageTree rest = explainer.apply(Arrays.copyOfRange(bytes, Short.BYTES, bytes.length), version);
-        String prefix = "version prefix, " + version;
+        MessageTree rest = explainer.apply(Arrays.copyOfRange(bytes, prefix.size(), bytes.length), prefix.version());
         return rest.isSound()
-                ? body(rest, List.of("The bytes begin with an int16 " + prefix + ". Offsets count from after it."))
+                ? body(rest, List.of("The bytes begin with " + prefix.description() + ". Offsets count from after it."))
                 : body(
                         tree,
-                        List.of("The bytes may begin with an int16 " + prefix + ". The rest is invalid too: "
+                        List.of("The bytes may begin with " + prefix.description() + ". The rest is invalid too: "
                                 + rest.failure() + "."));
     }
 
