@@ -333,6 +333,28 @@ class BrowserExplainerTest {
     }
 
     @Test
+    void aStoredOffsetCommitIsExplainedAfterItsPrefix() {
+        browser.element("#input").sendKeys("0004 0000000000001388 ffffffff 01 0000019b76daa800 00");
+        browser.choose("#message", "OffsetCommitValue");
+        browser.element("form button").click();
+        browser.await(() -> !browser.elements(".tree").isEmpty());
+
+        assertEquals(List.of(), browser.visibleTexts(".failure"));
+        assertTrue(browser.text(".tree").contains("= 5000"), browser.text(".tree"));
+    }
+
+    @Test
+    void aResponseThatMayBeAMalformedRequestNamesThatRequest() {
+        // FindCoordinator v3 without its last tagged field count
+        browser.element("#input").sendKeys("00000018 000a 0003 00000001 0004 74657374 00 08 62696c6c696e67 00");
+        browser.element("form button").click();
+        browser.await(() -> !browser.elements(".tree").isEmpty());
+
+        String text = browser.text("#explained");
+        assertTrue(text.contains("may instead be a malformed FindCoordinatorRequest v3"), text);
+    }
+
+    @Test
     void aLinkOpensTheSameMessage() {
         browser.element("#input").sendKeys(HEARTBEAT);
         browser.element("form button").click();

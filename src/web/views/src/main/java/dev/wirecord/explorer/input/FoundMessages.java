@@ -2,6 +2,8 @@ package dev.wirecord.explorer.input;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.MessageTree;
+import dev.wirecord.explorer.input.detect.ResponseFinder;
+import dev.wirecord.explorer.input.detect.ValueFinder;
 import dev.wirecord.explorer.input.detect.ValueTags;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,9 @@ import java.util.List;
  * @param isCutShort whether more messages follow
  */
 public record FoundMessages(List<MessageTree> messages, List<String> notes, boolean isCutShort) {
+
+    private static final List<String> OPTION_HINTS =
+            List.of(Recognizer.BODY_HINT, ResponseFinder.SELECT_HINT, ValueFinder.SELECT_HINT);
 
     private static final String RESPONSE_HINT =
             "If this is a response, select it under Message, and specify its Version.";
@@ -52,11 +57,9 @@ public record FoundMessages(List<MessageTree> messages, List<String> notes, bool
 
     /** What may help, without what is said in the words of the command's options. */
     private static List<String> advice(Recognition found) {
-        return found.isGuess()
-                ? found.advice().subList(0, 1)
-                : found.advice().stream()
-                        .filter(advice -> !advice.equals(Recognizer.BODY_HINT))
-                        .map(advice -> advice.equals(Recognizer.RESPONSE_HINT) ? RESPONSE_HINT : advice)
-                        .toList();
+        return found.advice().stream()
+                .filter(advice -> !OPTION_HINTS.contains(advice))
+                .map(advice -> advice.equals(Recognizer.RESPONSE_HINT) ? RESPONSE_HINT : advice)
+                .toList();
     }
 }

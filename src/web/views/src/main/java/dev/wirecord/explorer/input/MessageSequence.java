@@ -5,6 +5,7 @@ import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.input.detect.ByteChannel;
 import dev.wirecord.explorer.input.detect.CutRequest;
+import dev.wirecord.explorer.input.detect.MalformedRequest;
 import dev.wirecord.explorer.input.detect.ResponseFinder;
 import dev.wirecord.explorer.input.detect.ResponseMatcher;
 import dev.wirecord.explorer.input.detect.ResponseType;
@@ -116,6 +117,7 @@ public final class MessageSequence implements Iterator<Recognition> {
         byte[] all = channel.position() == 0 && isPlain ? channel.rest() : null;
         Recognition found = matcher.withoutSizePrefix(channel)
                 .or(() -> unmatched(channel, frame, matcher))
+                .map(other -> MalformedRequest.mention(other, request))
                 .orElseGet(() -> unframed(channel, matcher, request));
         return all == null ? found : orRecordValue(found, channel, all);
     }

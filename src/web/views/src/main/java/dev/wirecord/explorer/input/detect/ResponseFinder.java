@@ -24,6 +24,9 @@ import java.util.Optional;
  */
 public final class ResponseFinder {
 
+    /** The advice that names the command's options after a guess. */
+    public static final String SELECT_HINT = "Select one with --response --api NAME --version N.";
+
     private static final int SIZE_PREFIX = Integer.BYTES;
     private static final int SHORTEST = 2 * Integer.BYTES;
     private static final int MAX_NAMED = 5;
@@ -77,9 +80,7 @@ public final class ResponseFinder {
         return Optional.of(new Recognition(
                 name(likeliest, ", perhaps"),
                 explain(likeliest, frame, explainers),
-                List.of(
-                        "This is a guess. The bytes are a valid response for " + list(candidates) + ".",
-                        "Select one with --response --api NAME --version N."),
+                List.of("This is a guess. The bytes are a valid response for " + list(candidates) + ".", SELECT_HINT),
                 true));
     }
 

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Infers the custom message of a record key or value, by finding the schemas that decode it after its version prefix. */
 public final class ValueFinder {
 
+    /** The advice that names the command's options after a guess. */
+    public static final String SELECT_HINT = "Select the message with --prefixed --api NAME.";
+
     private static final int MAX_NAMED = 5;
 
     private final byte[] bytes;
@@ -127,7 +130,7 @@ public final class ValueFinder {
     }
 
     private static Recognition guess(Recognition found, String reason) {
-        List<String> advice = List.of("This is a guess. " + reason, "Select the message with --prefixed --api NAME.");
+        List<String> advice = List.of("This is a guess. " + reason, SELECT_HINT);
         return new Recognition(found.name(), found.tree(), advice, true);
     }
 }
