@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.HeartbeatRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -439,5 +440,32 @@ class ExplainCommandTest {
                 batch);
 
         Shop.assertContains(Run.of("explain", "-f", raw.toString()).expect(0).out(), "ten lamps");
+    }
+
+    @Test
+    void theAdviceForAHexdumpSelectsTheColumnsWithItsBytes() {
+        SimpleRecord record = new SimpleRecord(1000L, "cafe".getBytes(StandardCharsets.UTF_8));
+        byte[] batch = Utils.toArray(
+                MemoryRecords.withRecords(42L, Compression.NONE, record).buffer());
+        // The output of hexdump -C for that batch.
+        String dump = """
+                00000000  00 00 00 00 00 00 00 2a  00 00 00 3c ff ff ff ff  |.......*...<....|
+                00000010  02 88 47 9e 38 00 00 00  00 00 00 00 00 00 00 00  |..G.8...........|
+                00000020  00 03 e8 00 00 00 00 00  00 03 e8 ff ff ff ff ff  |................|
+                00000030  ff ff ff ff ff ff ff ff  ff 00 00 00 01 14 00 00  |................|
+                00000040  00 01 08 63 61 66 65 00                           |...cafe.|
+                00000048
+                """;
+
+        String advice = Run.withInput(dump, "explain").expect(1).out();
+        int first = Integer.parseInt(Page.matches("cut -c(\\d+)-", advice).get(0));
+        int last = Integer.parseInt(
+                Page.matches("cut -c\\d+-(\\d+) \\| xxd -r -p", advice).get(0));
+        String columns = dump.lines()
+                .filter(line -> line.length() >= first)
+                .map(line -> line.substring(first - 1, last).replace(" ", ""))
+                .collect(Collectors.joining());
+
+        assertEquals(HexFormat.of().formatHex(batch), columns);
     }
 }

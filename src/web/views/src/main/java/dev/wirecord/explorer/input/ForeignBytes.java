@@ -25,7 +25,9 @@ public record ForeignBytes(String name, String advice) {
     private static final int BATCH_OVERHEAD = 12;
 
     private static final String HTTP = "GET |POST |PUT |HEAD |OPTIONS |CONNECT |HTTP/1.|PRI * HTTP/2";
-    private static final String FROM_HEX = " \"xxd -r -p\" converts plain hex to raw bytes.";
+    private static final String FROM_HEX = " To get raw bytes, pipe plain hex into \"xxd -r -p\", a dump of xxd into"
+            + " \"xxd -r\", or a dump of hexdump -C into \"cut -c11-58 | xxd -r -p\"."
+            + " If hexdump replaced repeated lines with *, run it again with -v first.";
     private static final String LIST_FILE =
             "\"wirecord explain -f FILE\" lists its contents if FILE has the raw bytes." + FROM_HEX;
     private static final String PLAIN_LISTENER =
