@@ -1,3 +1,4 @@
+@import dev.wirecord.explorer.site.TextBlock
 @import dev.wirecord.explorer.site.VersionPage
 @import dev.wirecord.logical.MessageAbout
 @import dev.wirecord.schema.MessageSchema
@@ -10,7 +11,16 @@
 <p class="crumb"><a href="index.html">${subject.isApi() && !custom ? "All Kafka APIs" : "All messages"}</a></p>
 <h1>${subject.name()} <span class="version">v${page.version()}</span></h1>
 @for(var message : documented)
-<p class="lead javadoc">@if(subject.isApi())<b>${message.name()}:</b> @endif${MessageAbout.documentation(message)}</p>
+!{var label = subject.isApi() ? message.name() + ":" : "";}
+@for(var block : TextBlock.split(MessageAbout.documentation(message)))
+@if(!label.isEmpty() || !block.paragraph().isEmpty())
+<p class="lead javadoc">@if(!label.isEmpty())<b>${label}</b> @endif${block.paragraph()}</p>
+@endif
+@if(!block.items().isEmpty())
+<ul class="lead javadoc">@for(var item : block.items())<li>${item}</li>@endfor</ul>
+@endif
+!{label = "";}
+@endfor
 @endfor
 <nav class="versions" aria-label="Versions">
 <ol>

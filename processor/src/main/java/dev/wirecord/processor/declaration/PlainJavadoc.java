@@ -18,6 +18,13 @@ final class PlainJavadoc {
     private static final Pattern INLINE_HTML =
             Pattern.compile("(?i)</?(?:a|b|cite|code|em|i|kbd|small|span|strong|sub|sup|tt|u|var)(?:\\s[^>]*)?>");
 
+    /** The start of a list item, with the white space around it, so that the items are on consecutive lines. */
+    private static final Pattern LIST_ITEM = Pattern.compile("(?i)(?:(?<!\\s)\\s+)?<li(?:\\s[^>]*)?>\\s*(?:<p>\\s*)?");
+
+    /** Elements that separate paragraphs. */
+    private static final Pattern BLOCK_HTML =
+            Pattern.compile("(?i)</?(?:blockquote|br|div|dl|dt|h[1-6]|hr|ol|p|pre|table|tr|ul)(?:[\\s/][^>]*)?>");
+
     private static final Pattern HTML = Pattern.compile("</?[a-zA-Z][^>]*>");
     private static final Pattern TAG = Pattern.compile("(?s)(\\w*)\\s*(.*)");
 
@@ -137,7 +144,10 @@ final class PlainJavadoc {
     }
 
     private static String withoutHtml(String html) {
-        return HTML.matcher(INLINE_HTML.matcher(html).replaceAll(""))
+        String text = INLINE_HTML.matcher(html).replaceAll("");
+        text = LIST_ITEM.matcher(text).replaceAll("\n- ");
+        text = BLOCK_HTML.matcher(text).replaceAll("\n\n");
+        return HTML.matcher(text)
                 .replaceAll(" ")
                 .replace("&lt;", "<")
                 .replace("&gt;", ">")

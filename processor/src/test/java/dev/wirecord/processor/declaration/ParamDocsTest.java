@@ -99,4 +99,20 @@ class ParamDocsTest {
     void markupGivesWhatItShows(String javadoc, String text) {
         assertEquals(text, parse("@param x " + javadoc).param("x"));
     }
+
+    @Test
+    void paragraphsAndListItemsStayApart() {
+        ParamDocs docs = parse("""
+                 Places an order.<p>It is either:
+                 <ul>
+                   <li>{@code PAID}, with
+                       a receipt</li>
+                   <LI class="x"><p>open</li><li>void
+                 </ul>
+                 Retry it.<br/>Once.
+                """);
+        assertEquals(
+                "Places an order.\n\nIt is either:\n\n- PAID, with\na receipt\n- open\n- void\n\nRetry it.\n\nOnce.",
+                docs.description());
+    }
 }
