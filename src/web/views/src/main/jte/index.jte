@@ -1,6 +1,8 @@
 @import dev.wirecord.explorer.site.IndexPage
+@import java.util.Map
 @param IndexPage page
 @param boolean custom = false
+@param Map<String, String> messageNames = Map.of()
 @template.layout(custom = custom, title = custom ? "All messages" : "All Kafka APIs", description = custom ? "Every version of every message, byte by byte." : "Every API of Kafka, in every version, byte by byte.", content = @`
 @if(custom)
 <h1>All messages</h1>
@@ -22,7 +24,7 @@
 <thead><tr><th scope="col" class="number">Key</th><th scope="col">Name</th><th scope="col">Versions</th><th scope="col">Flexible</th><th scope="col">Listeners</th></tr></thead>
 <tbody>
 @for(var api : page.apis())
-<tr class="entry"><td class="number">${api.apiKey()}</td><th scope="row"><a href="${api.file()}">${api.name()}</a></th><td>${api.first().versions().toString()}@if(api.first().latestVersionUnstable()) <span class="tag">latest unstable</span>@endif</td><td>${api.first().flexible().toString()}</td><td>${String.join(", ", api.first().listeners())}</td></tr>
+<tr class="entry" data-messages="${messageNames.get(String.valueOf(api.apiKey()))}"><td class="number">${api.apiKey()}</td><th scope="row"><a href="${api.file()}">${api.name()}</a></th><td>${api.first().versions().toString()}@if(api.first().latestVersionUnstable()) <span class="tag">latest unstable</span>@endif</td><td>${api.first().flexible().toString()}</td><td>${String.join(", ", api.first().listeners())}</td></tr>
 @endfor
 </tbody>
 </table>

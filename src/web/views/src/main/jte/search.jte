@@ -1,7 +1,9 @@
 @import dev.wirecord.explorer.site.SearchPage
+@import java.util.Map
 @param SearchPage page
 @param boolean live
 @param boolean custom = false
+@param Map<String, String> messageNames = Map.of()
 @template.layout(custom = custom, title = "Search", description = custom ? "Search messages and fields." : "Search APIs, fields, errors and KIPs.", content = @`
 <h1>Search</h1>
 <form class="search" id="search" action="search.html" hidden="${!live}" data-answered="${page.query().isBlank() ? null : "yes"}">
@@ -16,7 +18,7 @@
 <thead><tr><th scope="col">Name</th>@if(hasKeys)<th scope="col">Key</th>@endif</tr></thead>
 <tbody>
 @for(var message : page.messages())
-<tr class="entry"><th scope="row"><a href="${message.file()}">${message.name()}</a></th>@if(hasKeys)<td class="key">${message.key()}</td>@endif</tr>
+<tr class="entry" data-messages="${messageNames.get(message.key())}"><th scope="row"><a href="${message.file()}">${message.name()}</a></th>@if(hasKeys)<td class="key">${message.key()}</td>@endif</tr>
 @endfor
 </tbody>
 </table>

@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
         header = "Finds APIs, fields, errors and KIPs by words in their names.",
         descriptionHeading = "%n",
         parameterListHeading = "%n",
-        description = "A name must contain all words, ignoring case. KIPs are found by number, and by the words of"
-                + " the schemas that mention them.",
+        description = "A name must contain all words, ignoring case. The name of a request or response, such as"
+                + " FetchRequest, finds its API. KIPs are found by number, and by the words of the schemas that"
+                + " mention them.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  wirecord find topic id               # messages with a topic id",

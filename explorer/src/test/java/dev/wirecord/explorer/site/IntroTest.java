@@ -24,7 +24,7 @@ class IntroTest {
     @Test
     void ofAFlexibleVersionWithoutArrays() {
         assertEquals(
-                "The smallest request and response of version 4 in which every field is visible: numbers are zero,"
+                "The smallest request and response of version 4 in which every untagged field is visible: numbers are zero,"
                         + " strings and byte arrays are empty. Version 4 is flexible: strings, byte arrays and"
                         + " arrays have a compact length (the length plus one, as an unsigned varint), and every"
                         + " struct ends with its number of tagged fields. Sizes include the int32 size prefix.",

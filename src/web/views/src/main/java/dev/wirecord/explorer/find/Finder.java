@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.find;
 
+import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.KafkaError;
@@ -35,14 +36,17 @@ public final class Finder {
     /** Reads the schemas of all messages. */
     public Finder(CodecRegistry registry) {
         this.registry = registry;
-        Stream<CodecEntry> ofApis = registry.apis().stream()
-                .flatMap(api -> Stream.of(api.request(), api.response()).flatMap(Optional::stream));
+        Stream<CodecEntry> ofApis = registry.apis().stream().flatMap(Finder::messages);
         Stream.concat(ofApis, others())
                 .filter(entry -> !entry.versions().isNone())
                 .map(entry -> registry.codec(entry.name()).schema())
                 .forEach(this::read);
         proposals.sort(
                 Comparator.comparingInt(note -> Integer.parseInt(note.proposal().substring("KIP-".length()))));
+    }
+
+    private static Stream<CodecEntry> messages(Api api) {
+        return Stream.of(api.request(), api.response()).flatMap(Optional::stream);
     }
 
     private Stream<CodecEntry> others() {
@@ -94,7 +98,8 @@ public final class Finder {
     private Findings find(SearchWords words) {
         return new Findings(
                 registry.apis().stream()
-                        .filter(api -> words.areIn(api.name(), String.valueOf(api.apiKey())))
+                        .filter(api -> words.areIn(api.name(), String.valueOf(api.apiKey()))
+                                || messages(api).map(CodecEntry::name).anyMatch(words::startMessageName))
                         .toList(),
                 others().map(CodecEntry::name)
                         .filter(name -> words.areIn(name, ""))

@@ -37,6 +37,14 @@ final class SearchWords {
                 .allMatch(word -> word.equals(number) || beginnings.stream().anyMatch(rest -> rest.startsWith(word)));
     }
 
+    /**
+     * Returns whether the words are the start of a request's or response's name, or of its class in kafka-clients, such as
+     * {@code FetchRequestData}. If they could match anywhere, "re" would find every API.
+     */
+    boolean startMessageName(String name) {
+        return String.join("", new SearchWords(name + "Data").words).startsWith(String.join("", words));
+    }
+
     /** Whether the words follow one another in a text: alone they would be in many. */
     boolean areTogetherIn(String text) {
         String phrase = String.join("", words);

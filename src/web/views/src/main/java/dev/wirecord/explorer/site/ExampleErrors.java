@@ -10,6 +10,7 @@ import dev.wirecord.schema.StructSchema;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the error codes of an example response. Every array element but the first fails, as does any struct that
@@ -24,11 +25,13 @@ final class ExampleErrors {
     private final Set<EntityType> about = EnumSet.noneOf(EntityType.class);
     private final KafkaError general;
 
-    /** @param request what is answered */
-    ExampleErrors(MessageSchema request, int version) {
+    /** Creates the errors of the response to a request, which is null if the API declares none. */
+    ExampleErrors(@Nullable MessageSchema request, int version) {
         this.version = version;
-        collect(request.body());
-        this.general = general(request);
+        if (request != null) {
+            collect(request.body());
+        }
+        this.general = request == null ? KafkaError.NONE : general(request);
     }
 
     private void collect(StructSchema struct) {

@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.UnknownApiException;
+import dev.wirecord.explain.FieldDefaults;
 import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.ValueWriter;
+import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.facts.Enumeration;
 import dev.wirecord.explorer.facts.Enumerations;
 import dev.wirecord.frame.FrameBytes;
@@ -48,6 +50,7 @@ final class ExampleMessage {
     private final CodecRegistry registry;
     private final MessageSchema message;
     private final int version;
+    private final boolean isCustom;
 
     /** Null when the message is no response. */
     private final @Nullable ExampleErrors errors;
@@ -56,6 +59,7 @@ final class ExampleMessage {
         this.registry = registry;
         this.message = message;
         this.version = version;
+        this.isCustom = CustomNames.isCustom(registry, message.name());
         this.errors = errors;
     }
 
@@ -64,8 +68,9 @@ final class ExampleMessage {
         return FrameBytes.of(request, version, CORRELATION_ID, CLIENT_ID, body(registry, request, version));
     }
 
-    /** The frame of the response to the request of the same version. */
-    static byte[] response(CodecRegistry registry, MessageSchema request, MessageSchema response, int version) {
+    /** Returns the frame of the response to the example request; {@code request} is null if the API has none. */
+    static byte[] response(
+            CodecRegistry registry, @Nullable MessageSchema request, MessageSchema response, int version) {
         ExampleErrors errors = new ExampleErrors(request, version);
         byte[] body = new ExampleMessage(registry, response, version, errors).write();
         return FrameBytes.of(response, version, CORRELATION_ID, null, body);
@@ -96,6 +101,10 @@ final class ExampleMessage {
                     || isTagSent(struct, field)
                     || ValidValues.isRequired(struct, field, version)) {
                 Object value = value(struct, field, element, error);
+                if (isCustom && field.isTagged(version) && (value == null || FieldDefaults.isDefault(field, value))) {
+                    // A tagged field with its default value is not written, so the page would not show it.
+                    value = otherThanDefault(field).orElse(value);
+                }
                 if (value != null || field.isNullable(version)) {
                     fields.put(field.name(), value);
                 }
@@ -104,11 +113,15 @@ final class ExampleMessage {
         return new FieldValues(fields, Collections.emptySortedMap());
     }
 
-    /** Requests of clients have no tagged fields as a rule, and in responses they are at the top. */
     private boolean isTagSent(StructSchema struct, FieldSchema field) {
         return field.isTagged(version)
                 && !LogicalType.is(field, Kind.UNION_CASE)
-                && message.type() != MessageType.REQUEST
+                && (isCustom || kafkaSendsTags(struct));
+    }
+
+    /** Returns whether Kafka usually sets a struct's tagged fields: not in requests, nor deep in responses. */
+    private boolean kafkaSendsTags(StructSchema struct) {
+        return message.type() != MessageType.REQUEST
                 && (message.type() != MessageType.RESPONSE || struct.equals(message.body()));
     }
 
@@ -142,6 +155,17 @@ final class ExampleMessage {
         }
         List<String> values = ExampleValues.of(struct.name(), field, (ScalarType) field.type());
         return scalar(struct, field, (ScalarType) field.type(), values.get(element % values.size()), element);
+    }
+
+    /** Returns a valid value of a scalar field that is not its default, if one is known. */
+    private static Optional<Object> otherThanDefault(FieldSchema field) {
+        if (!(field.type() instanceof ScalarType type)) {
+            return Optional.empty();
+        }
+        return ExampleValues.alternatives(field, type).stream()
+                .map(text -> type == ScalarType.BYTES ? ByteBuffer.wrap(utf8(text)) : DefaultValues.parse(type, text))
+                .filter(value -> !FieldDefaults.isDefault(field, value))
+                .findFirst();
     }
 
     /** What stands for a value that there is none of. */

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.site;
 
+import dev.wirecord.logical.ValidValues;
 import dev.wirecord.schema.DefaultValues;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +59,22 @@ final class ExampleValues {
             }
         }
         return values == null || !fit(values, type) ? List.of(anyOf(field, type)) : values;
+    }
+
+    /** Returns other valid values of a field, for when its usual example cannot be used. */
+    static List<String> alternatives(FieldSchema field, ScalarType type) {
+        Collection<?> constants = ValidValues.constants(field);
+        if (!constants.isEmpty()) {
+            return constants.stream().map(Object::toString).toList();
+        }
+        return switch (type) {
+            case BOOL -> List.of("true", "false");
+            case INT8, INT16, INT32, INT64, UINT16, UINT32, FLOAT64 -> List.of("1", "2");
+            // The codec of a type such as JSON rejects arbitrary text.
+            case STRING, BYTES ->
+                JavaTypeExamples.of(field).isPresent() ? List.of() : List.of(words(field.name()), "example");
+            case UUID, RECORDS -> List.of();
+        };
     }
 
     /** A custom message may give a well-known name a narrower type, such as {@code short size}. */

@@ -30,9 +30,9 @@ final class Intro {
     private List<String> sentences() {
         List<String> sentences = new ArrayList<>();
         sentences.add((subject.isApi() ? "The smallest request and response" : "The smallest message") + " of version "
-                + version + " in which every field is visible" + rule() + ".");
+                + version + " in which every untagged field is visible" + rule() + ".");
         sentences.add(lengths());
-        if (subject.isApi()) {
+        if (subject.isFramed()) {
             sentences.add("Sizes include the int32 size prefix.");
         } else if (any(node -> node.kind() == NodeKind.FRAME)) {
             sentences.add("Sizes include the int16 version prefix.");

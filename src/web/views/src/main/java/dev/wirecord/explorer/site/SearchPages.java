@@ -2,6 +2,8 @@ package dev.wirecord.explorer.site;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.wirecord.codec.Api;
+import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.facts.ErrorOrigin;
 import dev.wirecord.explorer.facts.Kip;
@@ -13,13 +15,14 @@ import dev.wirecord.explorer.site.SearchPage.Field;
 import dev.wirecord.explorer.site.SearchPage.Message;
 import dev.wirecord.explorer.site.SearchPage.Place;
 import dev.wirecord.explorer.site.SearchPage.Proposal;
-import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.MessageSchema;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the search page. */
@@ -34,22 +37,32 @@ final class SearchPages {
     /** Where each message is on the pages. */
     private final Map<String, String> links = new HashMap<>();
 
+    private final Map<Integer, String> apiPages = new HashMap<>();
+    private final Map<String, String> messageNames = new HashMap<>();
+
     SearchPages(CodecRegistry registry, Stream<Subject> subjects, boolean custom) {
         this.custom = custom;
         this.fallback = custom ? "index.html" : "releases.html";
         this.finder = new Finder(registry);
         subjects.forEach(subject -> {
-            links.put(subject.name(), subject.file());
-            subject.messages().forEach(message -> links.put(message.name(), subject.file() + fragment(message.type())));
+            if (subject.isFramed()) {
+                apiPages.putIfAbsent(subject.apiKey(), subject.file());
+            }
+            for (MessageSchema message : subject.messages()) {
+                links.put(message.name(), subject.file() + "#" + VersionPages.sectionId(message));
+            }
         });
+        for (Api api : registry.apis()) {
+            String names = Stream.concat(api.request().stream(), api.response().stream())
+                    .map(CodecEntry::name)
+                    .collect(Collectors.joining(" "));
+            messageNames.put(String.valueOf(api.apiKey()), names);
+        }
     }
 
-    private static String fragment(MessageType type) {
-        return switch (type) {
-            case REQUEST -> "#request";
-            case RESPONSE -> "#response";
-            default -> "#message";
-        };
+    /** Returns the names of each API's request and response, separated by a space, by the text of the API key. */
+    Map<String, String> messageNames() {
+        return messageNames;
     }
 
     SearchPage of(String query) {
@@ -57,7 +70,7 @@ final class SearchPages {
         List<Message> messages = new ArrayList<>();
         found.apis()
                 .forEach(api -> messages.add(new Message(
-                        api.name(), String.valueOf(api.apiKey()), links.getOrDefault(api.name(), fallback))));
+                        api.name(), String.valueOf(api.apiKey()), apiPages.getOrDefault(api.apiKey(), fallback))));
         found.messages().stream()
                 .filter(links::containsKey)
                 .forEach(name -> messages.add(new Message(name, "", requireNonNull(links.get(name)))));

@@ -104,7 +104,8 @@ public final class Site {
     }
 
     private String render(String template, Object page) {
-        return Templates.render(template, Map.of("page", page, "live", live, "custom", custom));
+        return Templates.render(
+                template, Map.of("page", page, "live", live, "custom", custom, "messageNames", search.messageNames()));
     }
 
     private ExplainPage explain() {

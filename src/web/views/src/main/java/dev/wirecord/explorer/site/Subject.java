@@ -9,12 +9,14 @@ import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * What has pages of its own: an API, or a message that is neither request nor response.
+ * What has pages of its own: the request and response of an API, or a single message.
  *
  * @param name the name of the API or the message, which the files are named after
  * @param apiKey the API key or record type id, or {@link MessageSchema#NO_API_KEY}
@@ -22,28 +24,45 @@ import java.util.stream.IntStream;
  */
 public record Subject(String name, int apiKey, List<MessageSchema> messages) {
 
+    private static final List<String> FIXED_PAGES =
+            List.of("index", "search", "explain", "errors", "releases", "enumerations");
+
     /** Copies the list of messages. */
     public Subject {
         messages = List.copyOf(messages);
     }
 
-    /** The APIs that have versions, by key. */
+    /** Returns the APIs that have versions, by key. A request or response without a counterpart is its own subject. */
     static List<Subject> apis(CodecRegistry registry) {
+        Set<String> taken = pageNames(registry.apis().stream().filter(Subject::isPaired));
         List<Subject> apis = new ArrayList<>();
         for (Api api : registry.apis()) {
-            if (isComplete(api)) {
-                List<MessageSchema> messages = List.of(
-                        registry.request(api.apiKey()).schema(),
-                        registry.response(api.apiKey()).schema());
+            List<MessageSchema> messages = new ArrayList<>();
+            if (!versionsOf(api.request()).isNone()) {
+                messages.add(registry.request(api.apiKey()).schema());
+            }
+            if (!versionsOf(api.response()).isNone()) {
+                messages.add(registry.response(api.apiKey()).schema());
+            }
+            if (isPaired(api)) {
                 apis.add(new Subject(api.name(), api.apiKey(), messages));
+            } else {
+                for (MessageSchema message : messages) {
+                    String name = unique(api.name(), message.type(), taken);
+                    apis.add(new Subject(name, api.apiKey(), List.of(message)));
+                }
             }
         }
         return apis;
     }
 
-    private static boolean isComplete(Api api) {
-        return api.request().filter(Subject::hasVersions).isPresent()
-                && api.response().filter(Subject::hasVersions).isPresent();
+    /** Returns whether an API has a request and a response with a version in common. */
+    private static boolean isPaired(Api api) {
+        return !versionsOf(api.request()).intersect(versionsOf(api.response())).isNone();
+    }
+
+    private static Versions versionsOf(Optional<CodecEntry> entry) {
+        return entry.map(CodecEntry::versions).orElse(Versions.NONE);
     }
 
     private static boolean hasVersions(CodecEntry entry) {
@@ -52,24 +71,36 @@ public record Subject(String name, int apiKey, List<MessageSchema> messages) {
 
     /** The messages that are neither requests nor responses, by name. */
     static List<Subject> others(CodecRegistry registry) {
-        // File names ignore case on macOS and Windows.
-        Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        taken.addAll(List.of("index", "search", "explain", "errors", "releases", "enumerations"));
-        registry.apis().forEach(api -> taken.add(api.name()));
+        Set<String> taken = pageNames(registry.apis().stream());
         return registry.entries().stream()
                 .filter(entry -> entry.type() != MessageType.REQUEST && entry.type() != MessageType.RESPONSE)
                 .filter(Subject::hasVersions)
                 .map(entry -> registry.codec(entry.name()).schema())
-                .map(schema -> new Subject(unique(schema.name(), taken), schema.apiKey(), List.of(schema)))
+                .map(schema ->
+                        new Subject(unique(schema.name(), MessageType.DATA, taken), schema.apiKey(), List.of(schema)))
                 .sorted((a, b) -> a.name().compareTo(b.name()))
                 .toList();
     }
 
-    private static String unique(String name, Set<String> taken) {
-        return taken.add(name) ? name : unique(name + "-data", taken);
+    /** Returns the names of the fixed pages and of these APIs. */
+    private static Set<String> pageNames(Stream<Api> apis) {
+        // File names ignore case on macOS and Windows.
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        names.addAll(FIXED_PAGES);
+        apis.forEach(api -> names.add(api.name()));
+        return names;
     }
 
-    /** Whether it is an API, whose messages travel in frames. */
+    private static String unique(String name, MessageType suffix, Set<String> taken) {
+        return taken.add(name) ? name : unique(name + "-" + suffix.kafkaName(), suffix, taken);
+    }
+
+    /** Returns whether its messages are requests or responses, which have a size prefix and a header. */
+    boolean isFramed() {
+        return first().type() == MessageType.REQUEST || first().type() == MessageType.RESPONSE;
+    }
+
+    /** Returns whether it has both the request and the response of an API. */
     public boolean isApi() {
         return messages.size() == 2;
     }

@@ -8,6 +8,7 @@ import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explain.SmallestMessage;
 import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.input.detect.PrefixedTree;
+import dev.wirecord.explorer.input.detect.StoredPrefix;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
@@ -28,32 +29,50 @@ final class VersionPages {
     }
 
     VersionPage of(Subject subject, int version) {
-        return subject.isApi() ? api(subject, version) : message(subject, version);
+        List<MessageView> examples = new ArrayList<>();
+        List<MessageView> smallest = new ArrayList<>();
+        List<MessageTree> smallestTrees = new ArrayList<>();
+        for (MessageSchema schema : subject.messages()) {
+            String id = sectionId(schema);
+            MessageTree tree = smallest(schema, version);
+            examples.add(
+                    MessageViews.of(registry, id, ExampleValues.capitalized(id), example(subject, schema, version)));
+            smallest.add(MessageViews.of(registry, SMALLEST + id, "Smallest " + id, tree, id));
+            smallestTrees.add(tree);
+        }
+        List<Fact> facts = subject.isApi()
+                ? ApiFacts.of(registry, subject.apiKey(), version).facts()
+                : facts(subject, version, smallestTrees.get(0).root().size());
+        return page(subject, version, Intro.of(subject, version, smallestTrees), facts, examples, smallest);
     }
 
-    private VersionPage api(Subject subject, int version) {
-        int apiKey = subject.apiKey();
-        MessageSchema request = subject.first();
-        MessageSchema response = subject.messages().get(1);
-        MessageTree smallestRequest = request(SmallestMessage.request(registry, apiKey, version));
-        MessageTree smallestResponse = response(SmallestMessage.response(registry, apiKey, version), apiKey, version);
-        return page(
-                subject,
-                version,
-                Intro.of(subject, version, List.of(smallestRequest, smallestResponse)),
-                ApiFacts.of(registry, apiKey, version).facts(),
-                List.of(
-                        example("request", "Request", request(ExampleMessage.request(registry, request, version))),
-                        example(
-                                "response",
-                                "Response",
-                                response(
-                                        ExampleMessage.response(registry, request, response, version),
-                                        apiKey,
-                                        version))),
-                List.of(
-                        smallest("request", "Smallest request", smallestRequest),
-                        smallest("response", "Smallest response", smallestResponse)));
+    /** Returns the HTML id of a message's example on its page. */
+    static String sectionId(MessageSchema schema) {
+        return switch (schema.type()) {
+            case REQUEST -> "request";
+            case RESPONSE -> "response";
+            default -> "message";
+        };
+    }
+
+    private MessageTree example(Subject subject, MessageSchema schema, int version) {
+        return switch (schema.type()) {
+            case REQUEST -> request(ExampleMessage.request(registry, schema, version));
+            case RESPONSE -> {
+                MessageSchema request = subject.isApi() ? subject.first() : null;
+                yield response(ExampleMessage.response(registry, request, schema, version), schema.apiKey(), version);
+            }
+            default -> explain(schema, version, ExampleMessage.body(registry, schema, version));
+        };
+    }
+
+    private MessageTree smallest(MessageSchema schema, int version) {
+        int apiKey = schema.apiKey();
+        return switch (schema.type()) {
+            case REQUEST -> request(SmallestMessage.request(registry, apiKey, version));
+            case RESPONSE -> response(SmallestMessage.response(registry, apiKey, version), apiKey, version);
+            default -> explain(schema, version, SmallestMessage.body(schema, version));
+        };
     }
 
     private MessageTree request(byte[] frame) {
@@ -62,27 +81,6 @@ final class VersionPages {
 
     private MessageTree response(byte[] frame, int apiKey, int version) {
         return explainer.response(ByteBuffer.wrap(frame), apiKey, version);
-    }
-
-    private MessageView example(String id, String heading, MessageTree tree) {
-        return MessageViews.of(registry, id, heading, tree);
-    }
-
-    private MessageView smallest(String id, String heading, MessageTree tree) {
-        return MessageViews.of(registry, SMALLEST + id, heading, tree, id);
-    }
-
-    private VersionPage message(Subject subject, int version) {
-        MessageSchema schema = subject.first();
-        MessageTree smallest = explain(schema, version, SmallestMessage.body(schema, version));
-        MessageTree example = explain(schema, version, ExampleMessage.body(registry, schema, version));
-        return page(
-                subject,
-                version,
-                Intro.of(subject, version, List.of(smallest)),
-                facts(schema, version, smallest.root().size()),
-                List.of(example("message", "Message", example)),
-                List.of(smallest("message", "Smallest message", smallest)));
     }
 
     private MessageTree explain(MessageSchema schema, int version, byte[] body) {
@@ -119,15 +117,18 @@ final class VersionPages {
                 .toList();
     }
 
-    private List<Fact> facts(MessageSchema schema, int version, int size) {
+    private List<Fact> facts(Subject subject, int version, int size) {
+        MessageSchema schema = subject.first();
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("Kind", schema.type().kafkaName()));
         if (schema.apiKey() != MessageSchema.NO_API_KEY) {
-            facts.add(new Fact("Type id", String.valueOf(schema.apiKey())));
+            facts.add(new Fact(subject.isFramed() ? "API key" : "Type id", String.valueOf(schema.apiKey())));
         }
         facts.add(new Fact("Encoded at", "v" + version));
         if (isRecordValue(schema)) {
             facts.add(new Fact("Version prefix", "int16, written by the serde"));
+        } else {
+            StoredPrefix.layout(schema).ifPresent(layout -> facts.add(new Fact("Stored prefix, not shown", layout)));
         }
         facts.add(new Fact("Flexible versions", schema.flexible().toString()));
         facts.add(new Fact("Versions", schema.versions().toString()));

@@ -104,4 +104,21 @@ class FinderTest {
             assertTrue(messages.contains("FetchRequest"), text);
         }
     }
+
+    @Test
+    void findsEveryApiByTheNamesOfItsMessages() {
+        for (ApiMessageType api : ApiMessageType.values()) {
+            for (String name : List.of(api.name + "Request", api.name + "Response", api.name + "RequestData")) {
+                assertEquals(
+                        List.of((int) api.apiKey()),
+                        FINDER.find(name).apis().stream().map(Api::apiKey).toList(),
+                        name);
+            }
+        }
+    }
+
+    @Test
+    void theSuffixOfAllRequestsFindsNoApi() {
+        assertEquals(List.of(), FINDER.find("request").apis());
+    }
 }
