@@ -13,11 +13,12 @@
 @endfor
 </ol>
 </nav>
-<form class="pick" id="pick" hidden>
+<form class="pick" id="pick" autocomplete="off" hidden>
 <div><label for="from">From</label><select id="from">@for(var version : versions)<option selected="${version == versions.get(versions.size() - 2)}">${version}</option>@endfor</select></div>
 <div><label for="to">To</label><select id="to">@for(var version : versions)<option selected="${version == subject.latest()}">${version}</option>@endfor</select></div>
 </form>
 <div class="pairs" id="pairs">
+<p id="same" role="status" hidden>Choose two different versions.</p>
 @for(var pair : page.pairs())
 <section class="pair" id="${pair.id()}" aria-labelledby="${pair.id()}-heading">
 <h2 id="${pair.id()}-heading">From v${pair.from()} to v${pair.to()}</h2>

@@ -125,6 +125,20 @@ final class Browser {
         new Actions(driver).moveToElement(element).perform();
     }
 
+    /** Taps the middle of an element with a finger, and waits for the click that follows. */
+    void tap(WebElement element) {
+        Object point = script("""
+                arguments[0].scrollIntoView({ block: "center" });
+                window.tapped = false;
+                addEventListener("click", () => (window.tapped = true), { once: true });
+                const box = arguments[0].getBoundingClientRect();
+                return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+                """, element);
+        cdp("Input.dispatchTouchEvent", Map.of("type", "touchStart", "touchPoints", List.of(point)));
+        cdp("Input.dispatchTouchEvent", Map.of("type", "touchEnd", "touchPoints", List.of()));
+        await(() -> Boolean.TRUE.equals(script("return window.tapped")));
+    }
+
     void press(Keys... keys) {
         for (Keys key : keys) {
             new Actions(driver).sendKeys(key).perform();

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.openqa.selenium.Keys;
 
 /** What changed between two versions. */
 @ExtendWith(InstalledBrowser.class)
@@ -66,6 +67,37 @@ class ComparisonTest {
         browser.choose("#to", "4");
 
         browser.await(() -> shownPair().equals(List.of("From v4 to v18")));
+    }
+
+    @Test
+    void theKeyboardMovesOneVersionPastTheOther() {
+        browser.open(TestSite.folder(), "Fetch-versions.html#v5-v7");
+        browser.focus(browser.element("#from"));
+
+        browser.press(Keys.ARROW_DOWN, Keys.ARROW_DOWN);
+        assertEquals(List.of("Choose two different versions."), browser.visibleTexts("#pairs > *"));
+
+        browser.press(Keys.ARROW_DOWN, Keys.ARROW_DOWN);
+        assertEquals(List.of("From v7 to v9"), shownPair());
+
+        browser.press(Keys.TAB, Keys.ARROW_DOWN, Keys.ARROW_DOWN, Keys.ARROW_DOWN, Keys.ARROW_DOWN);
+        assertEquals(List.of("From v9 to v11"), shownPair());
+        assertEquals(browser.element("#to"), browser.focused());
+        assertTrue(browser.address().endsWith("#v9-v11"), browser.address());
+    }
+
+    @Test
+    void aLinkScrollsToItsPairAndBackReturnsToTheChosenOne() {
+        browser.choose("#from", "12");
+        browser.element("details summary").click();
+        browser.element("a[href='#v4-v5']").click();
+
+        assertEquals(List.of("From v4 to v5"), shownPair());
+        browser.await(() -> Boolean.TRUE.equals(
+                browser.script("return document.getElementById('v4-v5').getBoundingClientRect().top >= 0")));
+
+        browser.back();
+        browser.await(() -> shownPair().equals(List.of("From v12 to v18")));
     }
 
     @Test

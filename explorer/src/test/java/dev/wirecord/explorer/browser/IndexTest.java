@@ -9,6 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** The list of all APIs, and finding one in it. */
@@ -60,6 +62,35 @@ class IndexTest {
 
         browser.press(Keys.ENTER);
         browser.await(() -> browser.title().startsWith(found.get(0) + " v"));
+    }
+
+    @Test
+    void theNameOfARequestOrResponseFindsItsApi() {
+        browser.type("/");
+        for (String name : List.of("FetchRequest", "fetch resp", "FetchResponseData")) {
+            browser.type(name);
+            assertEquals(List.of("Fetch"), names(), name);
+            browser.press(Keys.ESCAPE);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {320, 1280})
+    void theSearchBoxNeverCoversTheFocusedLink(int width) {
+        browser.resize(width, 600);
+        try {
+            browser.focus(browser.element("a[href='DeleteGroups.html']"));
+            for (int i = 0; i < 12; i++) {
+                browser.press(Keys.ARROW_UP);
+                assertEquals(
+                        true,
+                        browser.script("return document.activeElement.getBoundingClientRect().top"
+                                + " >= document.getElementById('search').getBoundingClientRect().bottom"),
+                        () -> browser.focused().getText());
+            }
+        } finally {
+            browser.resize();
+        }
     }
 
     @Test

@@ -246,6 +246,42 @@ class MessageTest {
     }
 
     @Test
+    void clicksAndArrowKeysMoveThePin() {
+        browser.hover(cell(26));
+        cell(26).click();
+        browser.hover(cell(4));
+        cell(4).click();
+        browser.hover(row("Frame"));
+        assertEquals(List.of("request_api_key"), markedRows());
+
+        browser.press(Keys.ARROW_DOWN);
+        browser.hover(row("GroupId"));
+        assertEquals(List.of("ProducerId"), markedRows());
+
+        row("GroupId").click();
+        browser.hover(row("Frame"));
+        assertEquals(List.of("GroupId"), markedRows());
+    }
+
+    @Test
+    void everyTapShowsItsByteAndASecondTapOnItUnpins() {
+        browser.resize(390, 844);
+        try {
+            browser.tap(cell(0));
+            assertEquals(List.of("size"), markedRows());
+            browser.tap(cell(4));
+            assertEquals(List.of("request_api_key"), markedRows());
+            browser.tap(cell(26));
+            assertTrue(detail().contains("GroupId"), detail());
+
+            browser.tap(cell(26));
+            assertEquals(List.of(), browser.visibleTexts(".inspector"));
+        } finally {
+            browser.resize();
+        }
+    }
+
+    @Test
     void thePickerShowsAnotherVersion() {
         assertEquals("v4", browser.element(".versions [aria-current=page]").getText());
         assertEquals(28, browser.elements(message + " [role=gridcell]").size());

@@ -52,7 +52,8 @@ class SearchTest {
     @Test
     void theScriptAndTheServerFindTheSame() throws IOException {
         try (PageServer server = PageServer.start(CodecRegistry.load(), 0)) {
-            for (String text : List.of("topic id", "42", "KIP-516", "TxnOffset", "valid", "replica not", "\u00fc")) {
+            for (String text : List.of(
+                    "topic id", "42", "KIP-516", "TxnOffset", "FetchRequest", "valid", "replica not", "\u00fc")) {
                 browser.open(TestSite.folder(), "search.html");
                 browser.type("/");
                 browser.type(text);

@@ -35,6 +35,15 @@
     return words.every((word) => word === key || beginnings.some((rest) => rest.startsWith(word)));
   }
 
+  function wordsOf(text) {
+    return text.toLowerCase().split(/[^\p{L}\p{N}]+/u).filter(Boolean);
+  }
+
+  /** Returns whether words are the start of a request's or response's name, by the same rule as SearchWords. */
+  function startMessageName(words, name) {
+    return wordsOf(name + "Data").join("").startsWith(words.join(""));
+  }
+
   /** A list: words filter the rows, and the arrow keys go from the box to the names and back. */
   function search() {
     const box = document.getElementById("search");
@@ -53,12 +62,14 @@
     const links = () => rows.filter((row) => !row.hidden).map((row) => row.querySelector("a"));
 
     function filter() {
-      const words = query.value.toLowerCase().split(/[^\p{L}\p{N}]+/u).filter(Boolean);
+      const words = wordsOf(query.value);
       for (const row of rows) {
         const key = row.querySelector(".number, .key");
+        const messages = row.dataset.messages ? row.dataset.messages.split(" ") : [];
         row.hidden = "prose" in row.dataset
           ? !areIn([words.join("")], row.textContent)
-          : !areIn(words, row.querySelector("th").textContent, key && key.textContent);
+          : !areIn(words, row.querySelector("th").textContent, key && key.textContent)
+            && !messages.some((name) => startMessageName(words, name));
       }
       const count = links().length;
       found.textContent = words.length === 0 ? "" : count + " " + found.dataset.thing + (count === 1 ? "" : "s");
@@ -170,7 +181,16 @@
           }
           show(element);
         });
-        element.addEventListener("click", (event) => this.keep(element, event.pointerType !== "mouse"));
+        // A click or tap moves the focus, and so the pin, before its click event, which must not then unpin.
+        let movesPin = false;
+        element.addEventListener("mousedown", () => (movesPin = this.kept !== element));
+        element.addEventListener("click", (event) => {
+          if (movesPin) {
+            this.kept = null;
+            movesPin = false;
+          }
+          this.keep(element, event.pointerType !== "mouse");
+        });
         element.show = show;
       });
     }
@@ -417,13 +437,12 @@
     const from = document.getElementById("from");
     const to = document.getElementById("to");
     form.hidden = false;
+    const pairs = Array.from(document.querySelectorAll(".pair"));
+    const chosenId = () => "v" + Math.min(from.value, to.value) + "-v" + Math.max(from.value, to.value);
 
     function show() {
-      const pair = /^#v(\d+)-v(\d+)$/.exec(location.hash);
-      if (pair) {
-        from.value = pair[1];
-        to.value = pair[2];
-      }
+      pairs.forEach((pair) => (pair.style.display = pair.id === chosenId() ? "block" : "none"));
+      document.getElementById("same").hidden = from.value !== to.value;
       for (const row of document.querySelectorAll(".matrix tr")) {
         const chosenMarks = [];
         for (const cell of row.querySelectorAll("[data-version]")) {
@@ -438,17 +457,31 @@
     }
 
     function choose() {
-      const low = Math.min(from.value, to.value);
-      const high = Math.max(from.value, to.value);
-      if (low !== high) {
-        location.replace("#v" + low + "-v" + high);
+      show();
+      if (from.value !== to.value) {
+        // Navigating to the fragment would take the focus from the list.
+        history.replaceState(null, "", "#" + chosenId());
       }
+    }
+
+    function follow(hash) {
+      const pair = pairs.find((each) => "#" + each.id === hash);
+      if (pair) {
+        [from.value, to.value] = pair.id.match(/\d+/g);
+      } else if (hash === "") {
+        form.reset();
+      }
+      show();
     }
 
     from.addEventListener("change", choose);
     to.addEventListener("change", choose);
-    addEventListener("hashchange", show);
-    show();
+    // The browser scrolls to a link's pair only if that is already displayed.
+    for (const link of document.querySelectorAll(".links a")) {
+      link.addEventListener("click", () => follow(link.hash));
+    }
+    addEventListener("hashchange", () => follow(location.hash));
+    follow(location.hash);
   }
 
   const LONG_WORD = /(\S{14,})/;
