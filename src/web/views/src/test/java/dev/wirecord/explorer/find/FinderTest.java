@@ -108,7 +108,7 @@ class FinderTest {
     @Test
     void findsEveryApiByTheNamesOfItsMessages() {
         for (ApiMessageType api : ApiMessageType.values()) {
-            for (String name : List.of(api.name + "Request", api.name + "Response", api.name + "RequestData")) {
+            for (String name : List.of(api.name + "Request", api.name + "ResponseData")) {
                 assertEquals(
                         List.of((int) api.apiKey()),
                         FINDER.find(name).apis().stream().map(Api::apiKey).toList(),
