@@ -1,6 +1,7 @@
 package dev.wirecord.compression;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Locale;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4SafeDecompressor;
@@ -13,6 +14,7 @@ final class Lz4Input extends BlockInput {
     private static final int HIGHEST_RATIO = 255;
 
     private final LZ4SafeDecompressor decompressor;
+    private final boolean clearsTarget;
     private final XXHash32 hash;
     private final int blockSize;
     private final boolean blockChecksums;
@@ -35,6 +37,7 @@ final class Lz4Input extends BlockInput {
             throws IOException {
         super(bytes, offset, length);
         this.decompressor = decompressor;
+        this.clearsTarget = mayLeakTarget(decompressor);
         this.hash = hash;
         if (Lz4Frame.getInt(bytes, take(Integer.BYTES)) != Lz4Frame.MAGIC) {
             throw new IOException("the frame's magic is missing");
@@ -49,6 +52,16 @@ final class Lz4Input extends BlockInput {
         if (headerChecked && (byte) (hash.hash(bytes, header, checksum - header, 0) >> 8) != bytes[checksum]) {
             throw new IOException("frame header checksum mismatch");
         }
+    }
+
+    /**
+     * Returns whether a corrupt block can yield what the target held before, which may be another batch. The Java
+     * decompressors of lz4-java before 1.10.1 do that (CVE-2025-66566). The native one does not, and is exempt because
+     * clearing the target can double the time for small blocks.
+     */
+    private static boolean mayLeakTarget(LZ4SafeDecompressor decompressor) {
+        // The class is not public, and LZ4Factory.nativeInstance() would load the native code.
+        return !decompressor.getClass().getName().endsWith(".LZ4JNISafeDecompressor");
     }
 
     private static int blockSize(int flags, int descriptor) throws IOException {
@@ -93,6 +106,9 @@ final class Lz4Input extends BlockInput {
         if (stored) {
             System.arraycopy(bytes, at, target, offset, length);
             return length;
+        }
+        if (clearsTarget) {
+            Arrays.fill(target, offset, offset + most, (byte) 0);
         }
         try {
             return decompressor.decompress(bytes, at, length, target, offset, most);

@@ -2,7 +2,9 @@ package dev.wirecord.compression;
 
 import dev.wirecord.io.BigEndian;
 import java.io.IOException;
+import java.util.Arrays;
 import org.xerial.snappy.Snappy;
+import org.xerial.snappy.SnappyError;
 
 /** Reads snappy blocks, framed or a single bare one. */
 final class SnappyInput extends BlockInput {
@@ -10,6 +12,8 @@ final class SnappyInput extends BlockInput {
     // Snappy's densest element makes 64 bytes of 3.
     private static final int HIGHEST_RATIO = 22;
     private static final int LONGEST_LENGTH = 5;
+
+    private static final boolean CLEARS_TARGET = acceptsOffsetZero();
 
     private final boolean framed;
     private final int maxBytes;
@@ -22,6 +26,22 @@ final class SnappyInput extends BlockInput {
         super(bytes, offset, length);
         this.framed = framed;
         this.maxBytes = maxBytes;
+    }
+
+    /**
+     * Returns whether the library accepts an invalid copy with offset 0. Such a copy yields what the target held before,
+     * which may be another batch. The native decompressor rejects it, but the Java fallback of snappy-java 1.1.8 does not.
+     */
+    private static boolean acceptsOffsetZero() {
+        // The uncompressed size, a literal of one byte, and a copy of four bytes.
+        byte[] block = {5, 0x00, 'x', 0x01, 0};
+        try {
+            Snappy.uncompress(block, 0, block.length, new byte[block[0]], 0);
+            return true;
+        } catch (IOException | SnappyError | LinkageError e) {
+            // The native code rejects a block through a JNI callback, which a shrinker may have removed.
+            return false;
+        }
     }
 
     @Override
@@ -41,7 +61,15 @@ final class SnappyInput extends BlockInput {
 
     @Override
     int decompress(byte[] target, int offset) throws IOException {
-        return Snappy.uncompress(bytes, at, length, target, offset);
+        if (CLEARS_TARGET) {
+            Arrays.fill(target, offset, offset + decompressedSize(at, length), (byte) 0);
+        }
+        try {
+            return Snappy.uncompress(bytes, at, length, target, offset);
+        } catch (SnappyError e) {
+            // The Java decompressor reports a corrupt block with this Error.
+            throw new IOException("invalid snappy block", e);
+        }
     }
 
     /** Streams that were written one after the other each begin with a header. */

@@ -14,15 +14,12 @@ import dev.wirecord.record.Records;
 import dev.wirecord.serde.WirecordSerde;
 import dev.wirecord.support.Page;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -86,23 +83,14 @@ class OldestLibrariesTest {
     private final URLClassLoader loader;
 
     OldestLibrariesTest() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("target/oldest-libraries"))) {
-            jars = files.toList();
-        }
-        List<URL> urls = new ArrayList<>();
-        for (Path jar : jars) {
-            urls.add(jar.toUri().toURL());
-        }
-        Stream.of(
-                        Program.class,
-                        Records.class,
-                        DefaultPrincipalData.class,
-                        AsJson.class,
-                        WirecordSerde.class,
-                        org.slf4j.Logger.class)
-                .forEach(type ->
-                        urls.add(type.getProtectionDomain().getCodeSource().getLocation()));
-        loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        jars = OldestLibraries.jars();
+        loader = OldestLibraries.loaderWith(
+                Program.class,
+                Records.class,
+                DefaultPrincipalData.class,
+                AsJson.class,
+                WirecordSerde.class,
+                org.slf4j.Logger.class);
     }
 
     @Test
