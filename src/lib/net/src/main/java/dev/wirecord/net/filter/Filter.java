@@ -60,6 +60,10 @@ public interface Filter {
      * <p>An ApiVersions response with an error stays unchanged. An older client gets the response in its version, so a
      * newer field must be {@code ignorable}, or keep its default if {@code context.apiVersion()} lacks it.
      *
+     * <p>Later filters never get a client's request for this API, in any version. Add filters that check permissions before
+     * this one, and use one handler for all versions. The chain logs a warning if a later filter from {@code of},
+     * {@code serve}, {@link #authorize} or {@link #records} applies to this API.
+     *
      * <p>With SASL, the API is served only after authentication. Put {@link #authorize} before this filter to check the
      * fields that have an {@code entityType}. Put {@link #allowClientApis()} after it, or allow the API key.
      *

@@ -320,6 +320,9 @@ public final class FilterChain {
                 served.check(registry);
             }
         }
+        for (String warning : FilterOrder.warnings(filters, registry)) {
+            LOG.log(Level.WARNING, warning);
+        }
         return Codecs.of(registry, limitsCustomApis);
     }
 }

@@ -22,6 +22,15 @@ public interface FilterContext extends RequestContext {
      * the {@linkplain ErrorResponses error response}. If no response can carry the error, the connection closes, and a
      * warning is logged.
      *
+     * <p>The returned stage has completed exceptionally, so a later {@code exceptionally} or {@code handle} replaces the
+     * rejection, even with a successful response. Recover from your own failures first, and reject in the last step:
+     *
+     * <pre>{@code
+     * return permissions.allows(context.principal())
+     *         .exceptionally(failure -> false)
+     *         .thenCompose(allowed -> allowed ? next.send(request) : context.reject(KafkaError.POLICY_VIOLATION));
+     * }</pre>
+     *
      * <p>A Fetch or ShareFetch request that continues a session may have no partition for the error. Its session is reset
      * instead; reject the full request that follows too. That response is delayed like an empty one, by 100 to 500 ms.
      *

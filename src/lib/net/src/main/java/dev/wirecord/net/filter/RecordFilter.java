@@ -62,14 +62,17 @@ public final class RecordFilter implements Filter {
     @Override
     public CompletionStage<Response> filter(Request request, FilterContext context, Next next) {
         int api = request.apiKey();
-        if (api == ApiKeys.PRODUCE && !onProduce.equals(UNCHANGED)) {
+        if (!appliesTo(api)) {
+            return next.send(request);
+        }
+        if (api == ApiKeys.PRODUCE) {
             return SelectedTopics.resolve(request.entities(), topics, request, context)
                     .thenCompose(selected -> selected.isEmpty()
                             ? next.send(request)
                             : new ProduceMapping(request, selected, context, () -> batches(onProduce, context))
                                     .send(next));
         }
-        if (api == ApiKeys.FETCH && !onFetch.equals(UNCHANGED)) {
+        if (api == ApiKeys.FETCH) {
             return fetch(
                     request,
                     context,
@@ -77,19 +80,25 @@ public final class RecordFilter implements Filter {
                     (selected, response) -> new FetchMapping(request, selected, batches(onFetch, context))
                             .apply(response, StepContext.of(context)));
         }
-        if (api == ApiKeys.SHARE_FETCH && !onFetch.equals(UNCHANGED)) {
-            StepContext step = StepContext.of(context);
-            ShareSession session = step.shareSession();
-            return fetch(
-                    session.hasAmendments()
-                            ? request.withCatalogBody(session.amend(request.catalogBody(ShareFetchRequest.class)))
-                            : request,
-                    context,
-                    next,
-                    (selected, response) ->
-                            new ShareFetchMapping(request, selected, batches(onFetch, context)).apply(response, step));
-        }
-        return next.send(request);
+        StepContext step = StepContext.of(context);
+        ShareSession session = step.shareSession();
+        return fetch(
+                session.hasAmendments()
+                        ? request.withCatalogBody(session.amend(request.catalogBody(ShareFetchRequest.class)))
+                        : request,
+                context,
+                next,
+                (selected, response) ->
+                        new ShareFetchMapping(request, selected, batches(onFetch, context)).apply(response, step));
+    }
+
+    /** Returns whether a mapper gets the records of an API. */
+    boolean appliesTo(int apiKey) {
+        return switch (apiKey) {
+            case ApiKeys.PRODUCE -> !onProduce.equals(UNCHANGED);
+            case ApiKeys.FETCH, ApiKeys.SHARE_FETCH -> !onFetch.equals(UNCHANGED);
+            default -> false;
+        };
     }
 
     /** Selects by the topics of the response, because a request in a session names only what has changed. */

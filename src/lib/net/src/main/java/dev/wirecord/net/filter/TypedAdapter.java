@@ -40,7 +40,7 @@ final class TypedAdapter<Q, R> implements Filter {
     }
 
     /** Finds the API, and throws if the registry has another record for it: its requests would bypass the filter. */
-    private int apiKey(CodecRegistry registry) {
+    int apiKey(CodecRegistry registry) {
         MessageCodec<Q> codec = registry.codec(type);
         if (codec.type() != MessageType.REQUEST) {
             throw new IllegalArgumentException("requestType must be a request, but was " + type.getName());

@@ -348,7 +348,7 @@ public final class Rule<Q, R> {
                 });
     }
 
-    /** Returns the rule's selectors and actions, and the number of requests that it has seen. */
+    /** Returns the rule's selectors, and the number of requests that it has seen. */
     @Override
     public String toString() {
         return type.getSimpleName() + selection;

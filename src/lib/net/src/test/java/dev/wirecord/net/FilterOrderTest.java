@@ -1,0 +1,169 @@
+package dev.wirecord.net;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.codec.KafkaRequest;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.DescribeClusterRequest;
+import dev.wirecord.kafka.FetchRequest;
+import dev.wirecord.kafka.HeartbeatRequest;
+import dev.wirecord.kafka.HeartbeatResponse;
+import dev.wirecord.kafka.ListGroupsRequest;
+import dev.wirecord.kafka.ProduceRequest;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.filter.FilterChain;
+import dev.wirecord.net.filter.RecordMapper;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Tests the orders of filters, and of the steps within a filter, in which a rejection takes effect or is lost. */
+class FilterOrderTest {
+
+    private static final KafkaError DENIED = KafkaError.GROUP_AUTHORIZATION_FAILED;
+    private static final HeartbeatResponse SUCCESS = HeartbeatResponse.builder().build();
+    private static final Filter HANDLER = heartbeatHandler(0, 4);
+    private static final Filter GUARD =
+            Filter.of(HeartbeatRequest.class, (request, context, next) -> context.reject(DENIED));
+    private static final String MOVE = "Add the filter before the handler.";
+
+    @AutoClose
+    private final CapturedLog log = new CapturedLog();
+
+    @Test
+    void aGuardBeforeTheHandlerRejectsWithoutAWarning() {
+        assertEquals(DENIED.code(), heartbeat(GUARD, HANDLER));
+        assertEquals(List.of(), warnings());
+    }
+
+    @Test
+    void aGuardAfterTheHandlerIsSkippedWithAWarning() {
+        assertEquals(0, heartbeat(HANDLER, GUARD));
+        assertWarning("2 of 2", "HeartbeatRequest", MOVE);
+    }
+
+    @Test
+    void warnsAtStartAboutASecondHandlerForLaterVersions() {
+        start(heartbeatHandler(0, 2), heartbeatHandler(3, 4)).close();
+
+        assertWarning(
+                "2 of 2",
+                "HeartbeatRequest",
+                "Use one handler for all versions, and check context.apiVersion() in it.");
+    }
+
+    @Test
+    void warnsAboutAPolicyOnlyForApisWithEntities() {
+        // ListGroups has entities only in a nested struct of its response.
+        start(
+                        HANDLER,
+                        handler(DescribeClusterRequest.class),
+                        handler(ListGroupsRequest.class),
+                        Filter.authorize((type, name, context) -> DENIED))
+                .close();
+
+        assertWarning("4 of 4", "HeartbeatRequest or ListGroupsRequest", MOVE);
+    }
+
+    @Test
+    void warnsAboutARecordFilterOnlyForApisWithAMapper() {
+        start(
+                        handler(ProduceRequest.class),
+                        handler(FetchRequest.class),
+                        Filter.records(topic -> true, (topic, record, context) -> record, RecordMapper.unchanged()))
+                .close();
+
+        assertWarning("3 of 3", "ProduceRequest", MOVE);
+    }
+
+    @Test
+    void doesNotWarnAboutFiltersThatMayBeForOtherApis() {
+        start(
+                        handler(ListGroupsRequest.class),
+                        Filter.allowClientApis(),
+                        (request, context, next) -> next.send(request),
+                        GUARD,
+                        HANDLER)
+                .close();
+
+        assertEquals(List.of(), warnings());
+    }
+
+    @Test
+    void aChainWithoutARegistryWarnsOnlyAtItsFirstConnection() {
+        FilterChain chain = FilterChain.of(HANDLER, GUARD);
+
+        chain.connect(InetSocketAddress.createUnresolved("client", 1)).close();
+        chain.connect(InetSocketAddress.createUnresolved("client", 2)).close();
+
+        assertWarning("2 of 2", "HeartbeatRequest", MOVE);
+    }
+
+    @Test
+    void aRejectionAfterTheRecoveryStepReachesTheClient() {
+        assertEquals(0, heartbeat(rejectingLast(completedFuture(true)), HANDLER));
+        assertEquals(DENIED.code(), heartbeat(rejectingLast(completedFuture(false)), HANDLER));
+        assertEquals(DENIED.code(), heartbeat(rejectingLast(failedFuture(new IOException("lookup failed"))), HANDLER));
+    }
+
+    @Test
+    void aRecoveryStepAfterTheRejectionReplacesIt() {
+        Filter exceptionally = Filter.serve(
+                HeartbeatRequest.class,
+                (request, context) -> context.<HeartbeatResponse>reject(DENIED).exceptionally(failure -> SUCCESS));
+        Filter handle = Filter.serve(
+                HeartbeatRequest.class,
+                (request, context) -> context.reject(DENIED).handle((response, failure) -> SUCCESS));
+
+        assertEquals(0, heartbeat(exceptionally));
+        assertEquals(0, heartbeat(handle));
+    }
+
+    private static Filter rejectingLast(CompletionStage<Boolean> permission) {
+        return Filter.of(
+                HeartbeatRequest.class,
+                (request, context, next) -> permission
+                        .exceptionally(failure -> false)
+                        .thenCompose(allowed -> allowed ? next.apply(request) : context.reject(DENIED)));
+    }
+
+    private static Filter heartbeatHandler(int lowest, int highest) {
+        return Filter.serve(HeartbeatRequest.class, lowest, highest, (request, context) -> completedFuture(SUCCESS));
+    }
+
+    private static <Q extends KafkaRequest<R>, R> Filter handler(Class<Q> type) {
+        return Filter.serve(type, (request, context) -> context.reject(KafkaError.INVALID_REQUEST));
+    }
+
+    private static KafkaServer start(Filter... filters) {
+        var builder = KafkaServer.service();
+        List.of(filters).forEach(builder::filter);
+        return builder.start();
+    }
+
+    /** Returns the error code of a heartbeat to a server with these filters. */
+    private static int heartbeat(Filter... filters) {
+        try (KafkaServer server = start(filters);
+                KafkaConnection client = KafkaConnection.open(server.address())) {
+            return client.send(HeartbeatRequest.builder().groupId("g").build())
+                    .join()
+                    .errorCode();
+        }
+    }
+
+    private List<String> warnings() {
+        return log.containing("Filter.serve");
+    }
+
+    private void assertWarning(String position, String requests, String advice) {
+        assertEquals(
+                List.of("Filter " + position + " never gets a client's " + requests
+                        + ", because an earlier Filter.serve handler takes all requests of its API. " + advice),
+                warnings());
+    }
+}
