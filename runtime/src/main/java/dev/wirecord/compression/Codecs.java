@@ -8,6 +8,10 @@ public final class Codecs {
 
     private static final Codec GZIP = new GzipCodec();
 
+    // MissingLibraryException adds the first "requires" and the outer quotes.
+    private static final String SNAPPY_MODULES =
+            "org.xerial.snappy\" or, before version 1.1.10.9, \"requires snappy.java";
+
     private Codecs() {}
 
     /** From the JDK. */
@@ -21,7 +25,7 @@ public final class Codecs {
      * @throws MissingLibraryException when the library is not there
      */
     public static Codec snappy() {
-        return load(() -> Snappy.CODEC, "snappy", "org.xerial.snappy:snappy-java", "snappy.java");
+        return load(() -> Snappy.CODEC, "snappy", "org.xerial.snappy:snappy-java", SNAPPY_MODULES);
     }
 
     /**

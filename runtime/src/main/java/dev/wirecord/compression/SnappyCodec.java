@@ -22,6 +22,7 @@ final class SnappyCodec implements Codec {
     private static final int BLOCK = 32 * 1024;
 
     SnappyCodec() {
+        SnappyModule.addReads();
         // Loads the native code, so that a missing library fails here and not in the middle of a batch.
         Snappy.maxCompressedLength(BLOCK);
     }

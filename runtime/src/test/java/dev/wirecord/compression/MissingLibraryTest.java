@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MissingLibraryTest {
 
     @ParameterizedTest
-    @CsvSource({
-        "snappy, org.xerial.snappy:snappy-java, snappy.java",
-        "lz4, at.yawk.lz4:lz4-java, org.lz4.java",
-        "lz4OfMagic0, at.yawk.lz4:lz4-java, org.lz4.java",
-        "zstd, com.github.luben:zstd-jni, com.github.luben.zstd_jni",
-    })
-    void theErrorNamesWhatToAdd(String codec, String artifact, String module) throws Exception {
+    @CsvSource(delimiter = '|', textBlock = """
+        snappy | org.xerial.snappy:snappy-java | "requires org.xerial.snappy" or, before version 1.1.10.9, "requires snappy.java"
+        lz4 | at.yawk.lz4:lz4-java | "requires org.lz4.java"
+        lz4OfMagic0 | at.yawk.lz4:lz4-java | "requires org.lz4.java"
+        zstd | com.github.luben:zstd-jni | "requires com.github.luben.zstd_jni"
+        """)
+    void theErrorNamesWhatToAdd(String codec, String artifact, String requires) throws Exception {
         try (URLClassLoader alone = runtimeAlone()) {
             Method method = alone.loadClass(Codecs.class.getName()).getMethod(codec);
             for (int attempt = 0; attempt < 2; attempt++) {
@@ -36,7 +36,7 @@ class MissingLibraryTest {
                 assertTrue(
                         error.getMessage()
                                 .contains(" cannot be loaded. Add the dependency " + artifact
-                                        + ", and on the module path \"requires " + module + "\". Cause: "),
+                                        + ", and on the module path " + requires + ". Cause: "),
                         error::getMessage);
                 assertTrue(error.getMessage().matches(".* Cause: .*(ClassNotFound|NoClassDef).*"), error::getMessage);
             }
