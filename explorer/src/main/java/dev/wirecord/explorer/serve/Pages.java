@@ -3,6 +3,7 @@ package dev.wirecord.explorer.serve;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.json.JsonSign;
 import dev.wirecord.explorer.site.Asset;
+import dev.wirecord.explorer.site.Licenses;
 import dev.wirecord.explorer.site.Site;
 import java.util.Optional;
 
@@ -32,6 +33,9 @@ final class Pages {
         }
         if (name.equals(Site.EXPLAIN)) {
             return Answer.html(explanations.blank());
+        }
+        if (name.equals(Licenses.PATH)) {
+            return new Answer(Answer.OK, "text/plain; charset=utf-8", Licenses.bytes());
         }
         for (Asset asset : Asset.values()) {
             if (name.equals(asset.path())) {

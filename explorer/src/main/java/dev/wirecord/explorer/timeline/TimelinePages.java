@@ -19,6 +19,7 @@ import dev.wirecord.explorer.inspect.NameText;
 import dev.wirecord.explorer.inspect.Problem;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
 import dev.wirecord.explorer.site.Asset;
+import dev.wirecord.explorer.site.Licenses;
 import dev.wirecord.explorer.site.Templates;
 import dev.wirecord.explorer.storage.FrameRecords;
 import dev.wirecord.explorer.storage.TopicMessages;
@@ -250,6 +251,7 @@ public final class TimelinePages implements Closeable {
                                         new TimelineFindings(summary.diagnosis(), entries, page.rows())))
                         .getBytes(StandardCharsets.UTF_8));
         write("assets/schemas.js", WrittenSchemas.script(registry).getBytes(StandardCharsets.UTF_8));
+        write(Licenses.PATH, Licenses.bytes());
         for (Asset asset : ASSETS) {
             write(asset.path(), asset.bytes());
         }

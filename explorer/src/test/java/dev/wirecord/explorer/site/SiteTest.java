@@ -79,7 +79,7 @@ class SiteTest {
         Set<String> files = Stream.concat(
                         SITE.paths().stream(),
                         Stream.concat(
-                                Stream.of(Site.SCHEMAS),
+                                Stream.of(Site.SCHEMAS, Licenses.PATH),
                                 Arrays.stream(Asset.values()).map(Asset::path)))
                 .collect(Collectors.toSet());
         List<String> broken = new ArrayList<>();

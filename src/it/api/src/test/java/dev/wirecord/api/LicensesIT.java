@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that every published jar has the licences and notices of what it bundles. wirecord.jar bundles all of those libraries, so
@@ -112,6 +113,28 @@ class LicensesIT {
         assertTrue(read(command, "META-INF/LICENSE").contains("Apache License"));
         assertTrue(read(command, "META-INF/licenses/scram-client/LICENSE").contains("OnGres"));
         assertTrue(read(command, "META-INF/licenses/kafka-older/NOTICE").contains("Apache Kafka"));
+    }
+
+    @Test
+    void everyListedLibraryHasAVersion() {
+        List<String> sources = Page.matches("(?m)\\| ([^|]+) \\|$", read(command, "META-INF/THIRD-PARTY.md"));
+
+        assertEquals("source artifact", sources.get(0));
+        for (String source : sources.subList(1, sources.size())) {
+            if (source.startsWith("see ")) {
+                assertNotNull(command.getEntry(source.replace("see ", "META-INF/")), source);
+            } else {
+                assertTrue(source.matches("[\\w.]+:[\\w-]+:\\d[\\w.-]*"), source);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lz4-java", "picocli", "snappy-java", "zstd-jni"})
+    void theListedVersionIsTheOneThatMavenResolved(String artifact) {
+        String version = onClassPath(artifact).getParent().getFileName().toString();
+
+        assertTrue(read(command, "META-INF/THIRD-PARTY.md").contains(":" + artifact + ":" + version + " |"), version);
     }
 
     /** Lists the classes and resources of a jar, by the names that they have in wirecord.jar. */

@@ -28,6 +28,7 @@ public final class ScriptCompiler {
     private static final String SCRIPT = """
         // Made from Wirecord's explainer by TeaVM, with classes of TeaVM and jte: all under the Apache License 2.0,
         // https://www.apache.org/licenses/LICENSE-2.0
+        // Its character tables are under the Unicode License. Distribute licenses.txt with this file.
         var wirecord = window.wirecord || {};
         (function (exports) {
         const enumerations = `%s`;

@@ -32,6 +32,7 @@ public final class SiteWriter {
             bytes += write(asset.path(), asset.bytes());
         }
         bytes += write(Site.SCHEMAS, site.schemas().getBytes(StandardCharsets.UTF_8));
+        bytes += write(Licenses.PATH, Licenses.bytes());
         int pages = 0;
         for (String path : site.paths()) {
             bytes += write(path, site.page(path).orElseThrow().getBytes(StandardCharsets.UTF_8));
