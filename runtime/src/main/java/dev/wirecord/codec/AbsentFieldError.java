@@ -2,6 +2,8 @@ package dev.wirecord.codec;
 
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.logical.LogicalType;
+import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
@@ -74,7 +76,12 @@ final class AbsentFieldError {
             return "null";
         }
         if (field.type() instanceof StructSchema struct) {
-            return struct.name() + " with default values";
+            // The struct of a decimal or a time is not in the user's code, so its name would not help.
+            Kind kind = LogicalType.of(field).kind();
+            if (kind == Kind.DECIMAL || kind == Kind.DURATION) {
+                return "zero";
+            }
+            return kind.isTimeStruct() ? "the epoch (1970-01-01T00:00 UTC)" : struct.name() + " with default values";
         }
         if (field.type() instanceof ArrayType || field.type() == ScalarType.BYTES) {
             return "empty";

@@ -13,6 +13,8 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.UnsupportedVersionException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -184,5 +186,21 @@ class DefaultsTest {
         assertEquals(
                 "Typed v0: sku must be its default, \"none\"" + reason,
                 unsupported(new DefaultsTest_TypedBuilder().sku(null).build()));
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Converted(
+            @KafkaField(versions = "1+") BigInteger total,
+            @KafkaField(versions = "1+") Timestamp at) {}
+
+    @Test
+    void defaultOfADecimalOrTimeIsNamedAsAValue() {
+        String reason = ", because only versions 1+ have that field";
+        assertEquals(
+                "Converted v0: total must be its default, zero" + reason,
+                unsupported(new Converted(BigInteger.TEN, new Timestamp(0))));
+        assertEquals(
+                "Converted v0: at must be its default, the epoch (1970-01-01T00:00 UTC)" + reason,
+                unsupported(new Converted(BigInteger.ZERO, new Timestamp(1))));
     }
 }
