@@ -38,9 +38,9 @@ class Input {
             Set<List<String>> paths,
             //                ^ [UnsupportedType] Set<List<String>> has no Kafka encoding. Use a record with one component in place of List<String>.
             Map<java.time.ZonedDateTime, Long> byTime,
-            //                                 ^ [UnsupportedType] Map<ZonedDateTime, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars; or an adapter that converts ZonedDateTime to a number or a String.
+            //                                 ^ [UnsupportedType] Map<ZonedDateTime, Long> has no Kafka encoding. Use a List of records with a key and a value in place of Map<ZonedDateTime, Long>, because the keys of a Map must be scalars; or an adapter that converts ZonedDateTime to a number or a String.
             Map<Entry, Long> byEntry,
-            //               ^ [UnsupportedType] Map<Input.Entry, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars; or @KafkaValue on Input.Entry, if no released message has it as a struct.
+            //               ^ [UnsupportedType] Map<Input.Entry, Long> has no Kafka encoding. Use a List of records with a key and a value in place of Map<Input.Entry, Long>, because the keys of a Map must be scalars; or @KafkaValue on Input.Entry, if no released message has it as a struct.
             dev.wirecord.type.OpenEnum<?> open,
             //                            ^ [UnsupportedType] OpenEnum<?> has no Kafka encoding. Use a concrete type in place of ?.
             @SuppressWarnings("rawtypes") dev.wirecord.type.OpenEnum rawOpen,
@@ -48,7 +48,9 @@ class Input {
             Set<byte[]> digests,
             //          ^ [UnsupportedType] Set<byte[]> has no Kafka encoding. Use ByteBuffer in place of byte[], which Java compares by identity.
             Map<List<String>, Long> byPath,
-            //                      ^ [UnsupportedType] Map<List<String>, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars.
+            //                      ^ [UnsupportedType] Map<List<String>, Long> has no Kafka encoding. Use a List of records with a key and a value in place of Map<List<String>, Long>, because the keys of a Map must be scalars.
+            Map<String, Map<List<String>, Long>> nested,
+            //                                   ^ [UnsupportedType] Map<String, Map<List<String>, Long>> has no Kafka encoding. Use a List of records with a key and a value in place of Map<List<String>, Long>, because the keys of a Map must be scalars.
             Optional<OptionalInt> twice,
             //                    ^ [UnsupportedType] Optional<OptionalInt> has no Kafka encoding. Use OptionalInt.
             Language language) {}
@@ -56,7 +58,7 @@ class Input {
     @KafkaEvent
     record Visits(
             Map<java.time.Instant, Long> byTime) {}
-            //                           ^ [UnsupportedType] Map<Instant, Long> has no Kafka encoding. Use a List of records with a key and a value, because the keys of a Map must be scalars; or an adapter that converts Instant to a number or a String.
+            //                           ^ [UnsupportedType] Map<Instant, Long> has no Kafka encoding. Use a List of records with a key and a value in place of Map<Instant, Long>, because the keys of a Map must be scalars; or an adapter that converts Instant to a number or a String.
 
     record Entry(int id) {}
 

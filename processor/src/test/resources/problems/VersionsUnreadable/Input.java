@@ -8,11 +8,11 @@ import dev.wirecord.annotation.MessageType;
 class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0..4", flexible = ">=3")
-    //                                                                 ^ [VersionsUnreadable] "0..4" is not a valid version range. Write "0-4" or "0".
+    //                                                                 ^ [VersionsUnreadable] "0..4" is not a valid version range. Write "0-4".
     //                                                                                    ^ [VersionsUnreadable] ">=3" is not a valid version range. Write "3+" or "none".
     record QuotaRequest(
             @KafkaField(versions = "3-1") int first,
-            //                     ^ [VersionsUnreadable] "3-1" is not a valid version range. Write "1-3", "3+", "3" or "none".
+            //                     ^ [VersionsUnreadable] "3-1" is not a valid version range. Write "1-3".
             @KafkaField(versions = "1+", nullable = "all") String second,
             //                                      ^ [VersionsUnreadable] "all" is not a valid version range. Write "0-4", "0+", "0" or "none".
             @KafkaField(tagged = "40000+", tag = 0) int third,
@@ -31,4 +31,9 @@ class Input {
     @KafkaStruct(versions = "none, really")
     //                      ^ [VersionsUnreadable] "none, really" is not a valid version range. Write "0-4", "0+", "0" or "none".
     record Unused(int id) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0,1,2", flexible = "2,1")
+    //                                                ^ [VersionsUnreadable] "0,1,2" is not a valid version range. Write "0-2".
+    //                                                                    ^ [VersionsUnreadable] "2,1" is not a valid version range. Write "1+" or "none".
+    record Listed(int id) {}
 }

@@ -106,10 +106,15 @@ final class VersionSyntaxCheck implements MessageCheck {
                 .results()
                 .map(number -> Integer.parseInt(number.group()))
                 .filter(number -> number < Versions.MAX)
+                .sorted()
                 .toList();
         int first = numbers.isEmpty() ? 0 : numbers.get(0);
-        int second = numbers.size() > 1 ? numbers.get(1) : Math.min(first + 4, Versions.MAX - 1);
-        Versions range = Versions.range(Math.min(first, second), Math.max(first, second));
+        int last = numbers.size() > 1 ? numbers.get(numbers.size() - 1) : Math.min(first + 4, Versions.MAX - 1);
+        Versions range = Versions.range(first, last);
+        if (numbers.size() > 1 && (form == Form.ANY || form == Form.CLOSED)) {
+            // Any other form would compile too, but with other versions than those that were written.
+            return range.toString();
+        }
         return switch (form) {
             case ANY -> range + "\", \"" + first + "+\", \"" + first + "\" or \"none";
             case CLOSED -> range + "\" or \"" + first;

@@ -79,7 +79,8 @@ final class CollectionTypes {
                     name,
                     keyHint(
                             key,
-                            "a List of records with a key and a value, because the keys of a Map must be scalars"));
+                            "a List of records with a key and a value in place of " + TypeNames.simple(name)
+                                    + ", because the keys of a Map must be scalars"));
         }
         JavaType entry = synthetic.struct(
                 use.name() + "Entry",

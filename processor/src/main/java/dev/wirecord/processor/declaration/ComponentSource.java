@@ -1,6 +1,7 @@
 package dev.wirecord.processor.declaration;
 
 import dev.wirecord.annotation.KafkaField;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +52,11 @@ public final class ComponentSource {
     /** Returns the type without its annotations. */
     public String type() {
         return type.replaceAll(" ?@\\w+ ", "");
+    }
+
+    /** Returns the attributes of {@code @KafkaField}, with their values as Java expressions. */
+    public Map<String, String> attributes() {
+        return Collections.unmodifiableMap(attributes);
     }
 
     public boolean has(String attribute) {

@@ -4,9 +4,14 @@ import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaStruct;
+import dev.wirecord.annotation.WirecordGenerated;
+import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.lang.annotation.Annotation;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
@@ -56,5 +61,14 @@ public final class MessageAnnotations {
                 || !AnnotationReader.of(type, KafkaMessage.class)
                         .types("adapters")
                         .isEmpty();
+    }
+
+    /** Returns the simple name of the message that contains a position, if its record was generated from a schema file. */
+    public static Optional<String> importedMessage(SourceAnchor anchor) {
+        return Stream.iterate(anchor.element(), Objects::nonNull, Element::getEnclosingElement)
+                .filter(element ->
+                        AnnotationReader.of(element, WirecordGenerated.class).isPresent())
+                .reduce((inner, outer) -> outer)
+                .map(message -> message.getSimpleName().toString());
     }
 }

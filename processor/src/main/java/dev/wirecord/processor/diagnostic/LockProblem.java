@@ -35,11 +35,11 @@ public enum LockProblem implements ProblemType {
     LOCK_CODE_RESERVED(
             "%s has code %s, which %s reserves for the removed constant %s, whose stored values it would read. Give it code %s. %s."),
     LOCK_CODE_NEW(
-            "%s is new in %s, but %s. Upgrade all readers before you write it, and add the line `%s = %1$s` under %s in wire.lock. %s."),
+            "%s is new in %s, but %s. Upgrade all readers before you write it. In wire.lock, add the line `%s = %1$s` below the line of %s, and indent it by two more spaces than that line. %s."),
     LOCK_NAME_REMOVED(
             "Constant %s of %s is locked, but was renamed or removed. If it was renamed, write `@KafkaName(\"%1$s\")` on it; otherwise restore it, because peers and stored data have its name%3$s. %4$s."),
     LOCK_NAME_NEW(
-            "%s is new in %s, but %s. Upgrade all readers before you write it, and add the line `\"%1$s\"` under %s in wire.lock. %s."),
+            "%s is new in %s, but %s. Upgrade all readers before you write it. In wire.lock, add the line `\"%1$s\"` below the line of %s, and indent it by two more spaces than that line. %s."),
     LOCK_SET_ELEMENT(
             "%s is new in the elements of the set %s, but readers of the locked versions %s do not see it, and would reject elements that differ only in it as duplicates. %s. %s."),
     LOCK_TAG_LAYOUT(
@@ -77,6 +77,9 @@ public enum LockProblem implements ProblemType {
     LOCK_TAG_DROPPED(
             Kind.NOTE,
             "%s is a new tagged field, but released programs have no TaggedFields in %s, so they drop it when they read a value and write it again. Upgrade such programs before you set it%s."),
+    LOCK_TAG_SHARED(
+            Kind.NOTE,
+            "%s is new in %s, which is shared by %s. Released programs keep it in the encoding and version in which they read it, so one that copies %2$s between these messages can fail, or write an unreadable or wrong value. %4$s."),
     LOCK_ENUM_CLOSED(
             Kind.NOTE,
             "%s has a new constant, but %s not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it%s."),

@@ -51,7 +51,12 @@ public final class Reporter {
                 if (isEclipse) {
                     printInEclipse(one, text, messager);
                 } else {
-                    messager.printMessage(one.kind(), text, anchor.element(), anchor.annotation(), anchor.value());
+                    messager.printMessage(
+                            one.kind(),
+                            SentenceLines.split(text),
+                            anchor.element(),
+                            anchor.annotation(),
+                            anchor.value());
                     if (one.kind() == Kind.ERROR) {
                         FAILED_IN_JAVAC.add(messager);
                     }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * What a problem says, for whoever writes a schema: where an annotation has {@code nullable = "1+"}, the schema has {@code
  * "nullableVersions": "1+"}.
  */
-final class SchemaWords {
+public final class SchemaWords {
 
     /** Those that have another name in schemas. */
     private static final Map<String, String> ATTRIBUTES = Map.of(
@@ -42,10 +42,15 @@ final class SchemaWords {
     }
 
     private static String attribute(MatchResult written) {
-        String name = ATTRIBUTES.getOrDefault(written.group(1), written.group(1));
+        String name = written.group(1);
         String value = written.group(2);
-        String attribute = value == null ? name : "\"" + name + "\": " + value(value);
+        String attribute = value == null ? ATTRIBUTES.getOrDefault(name, name) : member(name, value);
         return "`" + attribute.replace("$", "\\$") + "`";
+    }
+
+    /** Converts an attribute of {@code @KafkaField} and its value to a member of a JSON object. */
+    public static String member(String attribute, String value) {
+        return "\"" + ATTRIBUTES.getOrDefault(attribute, attribute) + "\": " + value(value);
     }
 
     /** A constant in the spelling of schemas: {@code GROUP_ID} is {@code "groupId"} there. */

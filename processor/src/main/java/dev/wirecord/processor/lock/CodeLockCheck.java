@@ -171,16 +171,16 @@ final class CodeLockCheck {
         // A renamed constant is one error, not two.
         if (isKept) {
             added.forEach(name -> whyRejected()
-                    .ifPresent(
-                            reason -> rejectNew(LockProblem.LOCK_NAME_NEW, name, site.label(), reason, site.path())));
+                    .ifPresent(reason ->
+                            rejectNew(LockProblem.LOCK_NAME_NEW, name, site.label(), reason, site.location())));
         }
         return isKept;
     }
 
     private void checkNew(int code, String name) {
         whyRejected()
-                .ifPresent(
-                        reason -> rejectNew(LockProblem.LOCK_CODE_NEW, name, site.label(), reason, code, site.path()));
+                .ifPresent(reason ->
+                        rejectNew(LockProblem.LOCK_CODE_NEW, name, site.label(), reason, code, site.location()));
     }
 
     /** The advised line also serves a message that was never released, so the error does not offer to unlock it. */

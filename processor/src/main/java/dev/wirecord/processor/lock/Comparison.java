@@ -30,6 +30,7 @@ record Comparison(
         Runnable onDraftConflict,
         LockAdvice advice,
         RestoreAdvice restoreAdvice,
+        SharedTagCheck sharedTags,
         Predicate<String> classExists,
         Function<FieldDeclaration, Initializer> initializers,
         Diagnostics diagnostics) {
@@ -54,6 +55,7 @@ record Comparison(
                 onDraftConflict,
                 advice,
                 restoreAdvice,
+                sharedTags,
                 classExists,
                 initializers,
                 other);
@@ -84,7 +86,7 @@ record Comparison(
                 ? ". If this corrects a copy of another service's event, name the original with `copyOf` instead"
                 : "";
         diagnostics.report(
-                anchor,
+                AdviceSyntax.locate(anchor),
                 problem,
                 Stream.concat(Stream.of(facts), Stream.of(ending + forCopy)).toArray());
     }
@@ -94,6 +96,6 @@ record Comparison(
     }
 
     void note(SourceAnchor anchor, LockProblem problem, Object... facts) {
-        diagnostics.report(anchor, problem, facts);
+        diagnostics.report(AdviceSyntax.locate(anchor), problem, facts);
     }
 }

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.schema.Versions;
@@ -44,8 +45,14 @@ record FieldSite(FieldPair pair, StructSite owner, boolean retired) {
         return component().pair.declaration().anchor();
     }
 
-    String path() {
-        return scope().path() + "." + pair.locked().name();
+    /** Describes where the lock has the field, such as "City under Address in the block of shop.Order". */
+    String location() {
+        return pair.locked().name() + " " + scope().location();
+    }
+
+    /** Formats an advised component that has the declared type of this field. */
+    String code(ComponentSource component) {
+        return owner.syntax().code(component, pair.declaration(), pair.now());
     }
 
     /** Returns the locked versions in which the field exists. */
@@ -115,7 +122,7 @@ record FieldSite(FieldPair pair, StructSite owner, boolean retired) {
         boolean opaque =
                 scope().opaque() || (scope().keepsTags() && pair.locked().hasTag());
         return new StructScope(
-                path(),
+                "under " + location(),
                 versions(),
                 versions().intersect(Objects.requireNonNullElse(pair.locked().flexible(), message.flexible())),
                 retired,

@@ -179,7 +179,7 @@ final class JavaFactsCheck {
                 now,
                 reason,
                 comparison.advice().replace(site),
-                site.path(),
+                site.location(),
                 LockText.line(field.with(field.meaning(), facts, field.fields()), /* hasFacts= */ true));
     }
 }

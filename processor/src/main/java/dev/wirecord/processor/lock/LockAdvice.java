@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -24,6 +25,7 @@ final class LockAdvice {
     private final LockedMessage block;
     private final Versions locked;
     private final NextVersion next;
+    private final SharedRecords shared;
     private final SecondFieldAdvice secondField;
     private final Function<FieldDeclaration, Initializer> initializers;
 
@@ -31,12 +33,13 @@ final class LockAdvice {
     private final Map<StructDeclaration, List<String>> newTags = new HashMap<>();
 
     /** Creates the advice for a message whose declared versions include the locked ones. */
-    LockAdvice(LockedMessage block, LockedMessage declared, Function<FieldDeclaration, Initializer> initializers) {
+    LockAdvice(NextVersion next, SharedRecords shared, Function<FieldDeclaration, Initializer> initializers) {
         this.initializers = initializers;
-        this.block = block;
+        this.block = next.block();
         this.locked = block.versions();
-        this.next = new NextVersion(block, declared);
-        this.secondField = new SecondFieldAdvice(block, next);
+        this.next = next;
+        this.shared = shared;
+        this.secondField = new SecondFieldAdvice(next, shared);
     }
 
     /** Returns the advice on a second field. */
@@ -63,7 +66,8 @@ final class LockAdvice {
 
     private static String risk(LockedMessage block) {
         return ", but " + (block.isStored() ? "values that are already stored" : "the messages of earlier builds")
-                + " may then be misread; " + ManualSection.UNDO_EDIT.see();
+                + " may then be misread. For an unreleased field, or if nothing is released yet, "
+                + ManualSection.UNDO_EDIT.see();
     }
 
     /** Advises on a new field that is not tagged in all of its locked versions. */
@@ -95,13 +99,17 @@ final class LockAdvice {
             return addInNewVersion(field, now, owner);
         }
         ComponentSource component = withSafeDefault(field, now);
-        String advice = "Write `" + asTag(component, field, tagged.lowest(), owner) + "`, which released programs skip";
+        String advice = "Write " + owner.syntax().code(asTag(component, field, tagged.lowest(), owner), field, now)
+                + ", which released programs skip";
         if (component.has("tag") || next.lacks(scope)) {
             return advice;
         }
-        return advice + ". If they must not ignore it, write `"
-                + next.start(component, owner).without("ignorable") + "` instead" + next.raise()
-                + (block.isResponse() ? ". " + OLD_CLIENT_FAILS : "");
+        String inNewVersion =
+                "write " + owner.syntax().code(next.start(component, owner).without("ignorable"), field, now)
+                        + " instead" + next.raise() + (block.isResponse() ? ". " + OLD_CLIENT_FAILS : "");
+        return advice + ". If they must not ignore it, "
+                + shared.adviseCopies(owner.declaration(), NextVersion::numberOf)
+                        .orElse(inNewVersion);
     }
 
     /** Advises on a new field that the locked versions cannot have, not even as a tag. */
@@ -110,8 +118,12 @@ final class LockAdvice {
             return "Remove it, because its struct is not used after version "
                     + owner.scope().versions().highest();
         }
+        Optional<String> copies = shared.adviseCopies(owner.declaration(), NextVersion::startOf);
+        if (copies.isPresent()) {
+            return "To add it in a new version, " + copies.orElseThrow();
+        }
         ComponentSource component = next.start(withSafeDefault(field, now), owner);
-        String advice = "Write `" + component + "`" + next.raise();
+        String advice = "Write " + owner.syntax().code(component, field, now) + next.raise();
         if (!block.isResponse()) {
             return advice;
         }
@@ -121,7 +133,10 @@ final class LockAdvice {
 
     /** Advises on a change that needs a second field beside the record component that has the changed one. */
     String replace(FieldSite site) {
-        return secondField.add(site).map(edit -> "Restore it, and " + edit).orElse(RestoreAdvice.STILL_NEEDED);
+        return secondField
+                .add(site, "restore it, and ")
+                .map(advice -> Character.toUpperCase(advice.charAt(0)) + advice.substring(1))
+                .orElse(RestoreAdvice.STILL_NEEDED);
     }
 
     /** Advises on a changed default, which decides what an omitted field means to both releases. */
@@ -133,14 +148,13 @@ final class LockAdvice {
 
     /** Advises on a new constant or case for which upgrading all readers first is not the answer. */
     String addCode(FieldSite site) {
-        String keepConstants = "If old clients must keep working, give "
-                + site.component().label() + " a type with only its old constants, and ";
+        String keepConstants = "give " + site.component().label() + " a type with only its old constants, and ";
         // A server usually cannot wait for its clients, so only a response gets the second field in the error itself.
         return lateFallback(site)
                 + secondField
-                        .add(site)
+                        .add(site, keepConstants)
                         .filter(any -> block.isResponse())
-                        .map(edit -> keepConstants + edit)
+                        .map(edit -> "If old clients must keep working, " + edit)
                         .orElse("If old readers must keep working, " + ManualSection.NEW_CODES.see());
     }
 
@@ -170,8 +184,11 @@ final class LockAdvice {
         }
         ComponentSource component = ComponentSource.of(declaration).withText("nullable", next.versions());
         boolean isNullByDefault = "null".equals(declaration.defaultValue().value());
-        return "To allow null only in a new version, write `"
-                + (isNullByDefault ? component.without("defaultValue") : component) + "`" + next.raise();
+        String edit =
+                "write " + site.code(isNullByDefault ? component.without("defaultValue") : component) + next.raise();
+        return "To allow null only in a new version, "
+                + shared.adviseCopies(site.owner().declaration(), NextVersion::numberOf)
+                        .orElse(edit);
     }
 
     /** Advises on a field that has the tag or position of a retired one. */
@@ -195,7 +212,7 @@ final class LockAdvice {
 
     private ComponentSource asTag(ComponentSource component, FieldDeclaration field, int first, StructSite owner) {
         ComponentSource tagged = component.without("versions", "tagged");
-        if (!tagged.has("tag") && block.isEvent()) {
+        if (!tagged.has("tag") && block.isEvent() && shared.isOnlyInEvents(owner.declaration())) {
             // It depends on the name alone, so copies, reverts, branches and subclasses cannot collide.
             tagged = tagged.with("tag", DerivedTags.unused(field, owner.tags()));
         } else if (!tagged.has("tag")) {

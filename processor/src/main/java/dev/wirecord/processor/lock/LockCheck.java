@@ -18,6 +18,7 @@ final class LockCheck {
     private final LockedMessage now;
     private final MessageDeclaration declaration;
     private final Versions lastDraft;
+    private final SharedRecords sharedRecords;
     private final Predicate<String> classExists;
     private final Function<FieldDeclaration, Initializer> initializers;
     private boolean conflictsWithDraft;
@@ -27,11 +28,13 @@ final class LockCheck {
             LockedMessage now,
             MessageDeclaration declaration,
             Versions lastDraft,
+            SharedRecords sharedRecords,
             Predicate<String> classExists,
             Function<FieldDeclaration, Initializer> initializers) {
         this.initializers = initializers;
         this.lastDraft = lastDraft.intersect(now.versions());
         this.now = now;
+        this.sharedRecords = sharedRecords;
         this.declaration = declaration;
         this.classExists = classExists;
     }
@@ -41,7 +44,7 @@ final class LockCheck {
      *
      * @param added the versions that this build adds or changes
      */
-    LockedMessage check(LockedMessage locked, Versions added, Diagnostics diagnostics) {
+    LockedMessage check(LockedMessage locked, Versions added, SharedTagCheck sharedTags, Diagnostics diagnostics) {
         if (locked.isByName() != now.isByName()) {
             diagnostics.report(
                     declaration.body().anchor(),
@@ -57,7 +60,7 @@ final class LockCheck {
         if (becameSealed || locked.differsInAnnotation(now)) {
             // One error replaces those of the fields, whose advice would not restore the bytes.
             Diagnostics differences = new Diagnostics();
-            compare(locked, added, differences);
+            compare(locked, added, new SharedTagCheck(), differences);
             if (!differences.isClean()) {
                 SourceAnchor anchor = declaration.body().anchor();
                 if (becameSealed) {
@@ -73,7 +76,7 @@ final class LockCheck {
                 return now;
             }
         }
-        return compare(locked, added, diagnostics);
+        return compare(locked, added, sharedTags, diagnostics);
     }
 
     /** Prints a note for an edit of a draft that would be reported if the draft were locked. */
@@ -82,7 +85,7 @@ final class LockCheck {
             return;
         }
         Diagnostics differences = new Diagnostics();
-        check(LockedLayouts.clipped(draft, lastDraft), Versions.NONE, differences);
+        check(LockedLayouts.clipped(draft, lastDraft), Versions.NONE, new SharedTagCheck(), differences);
         // An edit that also concerns the locked versions already has its own diagnostic.
         if (diagnostics.isClean() && (conflictsWithDraft || !diagnostics.containsAll(differences))) {
             diagnostics.report(declaration.body().anchor(), LockProblem.LOCK_DRAFT_CHANGED, lastDraft, name());
@@ -124,16 +127,19 @@ final class LockCheck {
         return message.isEvent() ? "@KafkaEvent" : "@KafkaMessage";
     }
 
-    private LockedMessage compare(LockedMessage locked, Versions added, Diagnostics diagnostics) {
+    private LockedMessage compare(
+            LockedMessage locked, Versions added, SharedTagCheck sharedTags, Diagnostics diagnostics) {
         Versions versions = locked.versions();
+        NextVersion next = new NextVersion(locked, now, AdviceSyntax.of(declaration.body()));
         Comparison comparison = new Comparison(
                 locked,
                 locked.isByName() && declaration.copyOf().isEmpty(),
                 added,
                 lastDraft,
                 () -> conflictsWithDraft = true,
-                new LockAdvice(locked, now, initializers),
-                new RestoreAdvice(locked, now),
+                new LockAdvice(next, sharedRecords, initializers),
+                new RestoreAdvice(next, sharedRecords),
+                sharedTags,
                 classExists,
                 initializers,
                 diagnostics);
@@ -193,7 +199,7 @@ final class LockCheck {
                         ? "only if the removed versions were never released"
                         : "to drop versions that no peer or stored data uses";
         diagnostics.report(
-                anchor,
+                AdviceSyntax.locate(anchor),
                 LockProblem.LOCK_VERSIONS_REMOVED,
                 locked.versions(),
                 declared,

@@ -35,6 +35,24 @@ record LockedMessage(
         fields = List.copyOf(fields);
     }
 
+    String simpleName() {
+        return record.substring(record.lastIndexOf('.') + 1);
+    }
+
+    /** Lists two or more messages, as in "A, B and C". The names are qualified if two simple names are equal. */
+    static String names(List<LockedMessage> messages) {
+        List<String> qualified =
+                messages.stream().map(LockedMessage::record).distinct().sorted().toList();
+        List<String> simple = messages.stream()
+                .map(LockedMessage::simpleName)
+                .distinct()
+                .sorted()
+                .toList();
+        List<String> names = simple.size() == qualified.size() ? simple : qualified;
+        int last = names.size() - 1;
+        return String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    }
+
     boolean isEvent() {
         return api.equals(EVENT) || isByName();
     }

@@ -54,13 +54,13 @@ final class MeaningNotes {
     }
 
     private String undo() {
-        return ", undo this build's change to wire.lock and restore the old type"
+        String restore = "restore the old type";
+        return ", undo this build's change to wire.lock and "
                 + comparison
                         .advice()
                         .secondField()
-                        .add(site)
-                        .map(edit -> ". Then " + edit)
-                        .orElse("");
+                        .add(site, restore + ". Then ")
+                        .orElse(restore);
     }
 
     private static String wrapping(JavaFacts facts) {

@@ -38,6 +38,7 @@ final class NewFieldCheck {
         }
         for (int i = 0; i < now.size(); i++) {
             LockedField field = now.get(i);
+            comparison.sharedTags().add(comparison.locked(), owner, fields.get(i), field);
             if (field.versions().lowest() > comparison.versions().highest()
                     && !field.facts().retired()) {
                 if (fields.get(i).ignorable()) {

@@ -77,7 +77,10 @@ final class NewFieldNotes {
         }
         if (NewFields.hasConvertedDefault(field)) {
             comparison.note(
-                    field.anchor(), LockProblem.LOCK_DEFAULT_CONVERTED, field.component(), NewFields.fix(field, now));
+                    field.anchor(),
+                    LockProblem.LOCK_DEFAULT_CONVERTED,
+                    field.component(),
+                    NewFields.fix(field, now, AdviceSyntax.of(struct)));
         } else if (field.required() != null) {
             comparison.note(
                     field.anchor(),
@@ -86,7 +89,10 @@ final class NewFieldNotes {
                     "is new and never null, so old values read it as " + describeMissing(field, now));
         } else if (NewFields.hasImplicitNonNullDefault(field, now)) {
             comparison.note(
-                    field.anchor(), LockProblem.LOCK_DEFAULT_NOT_NULL, field.component(), NewFields.fix(field, now));
+                    field.anchor(),
+                    LockProblem.LOCK_DEFAULT_NOT_NULL,
+                    field.component(),
+                    NewFields.fix(field, now, AdviceSyntax.of(struct)));
         } else if (NewFields.isNullByDefault(field, now)) {
             checkNull(field, now);
         } else if (field.type().isPrimitive() && !field.defaultValue().written()) {

@@ -99,9 +99,9 @@ final class NewFields {
     }
 
     /** Returns the advice for a field whose default has a note. */
-    static String fix(FieldDeclaration field, LockedField now) {
+    static String fix(FieldDeclaration field, LockedField now, AdviceSyntax syntax) {
         return field.type().isPrimitive() || field.required() != null
                 ? "give it a valid `defaultValue`"
-                : "write `" + withSafeDefault(field, now) + "`";
+                : "write " + syntax.code(withSafeDefault(field, now), field, now);
     }
 }

@@ -2,13 +2,15 @@ package dev.wirecord.processor.lock;
 
 import dev.wirecord.processor.declaration.ComponentSource;
 import dev.wirecord.schema.Versions;
+import java.util.List;
 
 /**
  * The first version after the locked ones, in which advice puts what those cannot have.
  *
  * @param declared the message as it is declared now, which may already include it
+ * @param syntax the language in which the message is declared
  */
-record NextVersion(LockedMessage block, LockedMessage declared) {
+record NextVersion(LockedMessage block, LockedMessage declared, AdviceSyntax syntax) {
 
     /** Returns the open range that starts at it. */
     Versions versions() {
@@ -21,8 +23,9 @@ record NextVersion(LockedMessage block, LockedMessage declared) {
             return "";
         }
         String partner = block.isResponse() ? " and its request" : block.isRequest() ? " and its response" : "";
-        return ", with `versions = \"" + Versions.range(declared.versions().lowest(), number()) + "\"` on "
-                + declared.record().substring(declared.record().lastIndexOf('.') + 1) + partner;
+        String attribute = syntax == AdviceSyntax.SCHEMA ? "\"validVersions\": " : "versions = ";
+        return ", with `" + attribute + "\""
+                + Versions.range(declared.versions().lowest(), number()) + "\"` on " + declared.simpleName() + partner;
     }
 
     /** Returns a new component that starts at it. In a response it is ignorable, so that old clients keep working. */
@@ -32,6 +35,11 @@ record NextVersion(LockedMessage block, LockedMessage declared) {
             return later.without("ignorable");
         }
         return block.isResponse() ? later.with("ignorable", true) : later;
+    }
+
+    /** Returns the properties of a message on which the result of {@link #start} depends. */
+    static Object startOf(LockedMessage message) {
+        return List.of(numberOf(message), message.isResponse());
     }
 
     /** Returns whether a locked field has ended before the last locked version. */
@@ -45,6 +53,10 @@ record NextVersion(LockedMessage block, LockedMessage declared) {
     }
 
     private int number() {
-        return block.versions().highest() + 1;
+        return numberOf(block);
+    }
+
+    static int numberOf(LockedMessage message) {
+        return message.versions().highest() + 1;
     }
 }

@@ -15,9 +15,11 @@ final class SecondFieldAdvice {
 
     private final LockedMessage block;
     private final NextVersion next;
+    private final SharedRecords shared;
 
-    SecondFieldAdvice(LockedMessage block, NextVersion next) {
-        this.block = block;
+    SecondFieldAdvice(NextVersion next, SharedRecords shared) {
+        this.block = next.block();
+        this.shared = shared;
         this.next = next;
     }
 
@@ -26,8 +28,12 @@ final class SecondFieldAdvice {
         return block.isByName() ? ManualSection.SECOND_FIELD_BY_NAME : ManualSection.SECOND_FIELD;
     }
 
-    /** Returns the advice for the component that has the changed field, starting with "add"; empty if there is no recipe. */
-    Optional<String> add(FieldSite changed) {
+    /**
+     * Returns the advice for the component that has the changed field; empty if there is no recipe.
+     *
+     * @param restore the words that tell the user to restore the old field, which "add" follows
+     */
+    Optional<String> add(FieldSite changed, String restore) {
         FieldSite site = changed.component();
         StructSite owner = site.owner();
         if (site.retired()
@@ -36,7 +42,13 @@ final class SecondFieldAdvice {
             return Optional.empty();
         }
         String advice = block.isByName() ? addByName(site) : addInNewVersion(site);
-        return Optional.of(advice + "; " + section().see());
+        return Optional.of(
+                shared.adviseCopies(owner.declaration(), SecondFieldAdvice::recipeOf)
+                                .orElse(restore + advice) + "; " + section().see());
+    }
+
+    private static Object recipeOf(LockedMessage message) {
+        return message.isByName() ? ManualSection.SECOND_FIELD_BY_NAME : NextVersion.startOf(message);
     }
 
     /** An old program passes the new field on while it edits the old one, so the new one can be stale although it is set. */
@@ -59,10 +71,11 @@ final class SecondFieldAdvice {
                 ComponentSource.of(
                         "boolean", unusedName(old + "IsNull", site.owner().declaration())),
                 site.owner());
+        String addFlag = "add " + site.owner().syntax().code(flag, "bool");
         boolean gainsNull = !canBeNull(locked) && canBeNull(now);
         String readFlag = "Read " + old + " only when " + flag.name() + " is false";
         if (gainsNull && differsOnlyInNull(locked, now)) {
-            return "add `" + flag + "`" + next.raise() + ". Set " + flag.name() + " in place of null. "
+            return addFlag + next.raise() + ". Set " + flag.name() + " in place of null. "
                     + (flag.has("ignorable") ? keepSetting(old) + ". " : "") + readFlag;
         }
         String name = secondName(old, site.owner().declaration());
@@ -71,12 +84,12 @@ final class SecondFieldAdvice {
                         .without("tag", "name", "mapKey", "ignorable")
                         .withName(name),
                 site.owner());
-        return "add `" + second + "`" + next.raise() + ". "
+        return "add " + site.code(second) + next.raise() + ". "
                 + (second.has("ignorable")
                         ? keepSetting(old)
                         : "Set " + name + " only for values that " + old + " cannot hold")
                 + ". Read " + old + " when " + name + " has its default, because released programs set only " + old
-                + (gainsNull ? ". To store null too, add `" + flag + "`. " + readFlag : "");
+                + (gainsNull ? ". To store null too, " + addFlag + ". " + readFlag : "");
     }
 
     private static String keepSetting(String old) {

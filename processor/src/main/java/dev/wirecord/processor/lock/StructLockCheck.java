@@ -233,10 +233,11 @@ final class StructLockCheck {
     private void reportType(FieldSite site, String what, String locked, String now) {
         FieldSite component = site.component();
         String declared = ComponentSource.of(component.pair().declaration()).type();
-        boolean isReported = reportJavaTypes(component, declared)
-                || LockedSource.javaType(site.pair().now())
-                        .map(member -> reportJavaTypes(site, member))
-                        .orElse(false);
+        boolean isReported = site.owner().syntax() == AdviceSyntax.JAVA
+                && (reportJavaTypes(component, declared)
+                        || LockedSource.javaType(site.pair().now())
+                                .map(member -> reportJavaTypes(site, member))
+                                .orElse(false));
         if (!isReported) {
             report(site, what, locked, now, site.anchor(), advice::replace);
         }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One occurrence of a struct in a locked message.
  *
- * @param path the message and the fields that lead to the struct, as the lock names them
+ * @param location where the lock has its fields, such as "under Address in the block of shop.Order"
  * @param versions the locked versions in which it occurs
  * @param flexible those of them in which it has compact lengths and tags
  * @param retired whether it is inside a retired field
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param opaque whether the struct is inside a tagged field that a release may keep without knowing it
  */
 record StructScope(
-        String path,
+        String location,
         Versions versions,
         Versions flexible,
         boolean retired,
@@ -31,7 +31,7 @@ record StructScope(
 
     static StructScope of(LockedMessage message, boolean keepsTags) {
         return new StructScope(
-                message.record(),
+                "in the block of " + message.record(),
                 message.versions(),
                 message.flexible().intersect(message.versions()),
                 false,

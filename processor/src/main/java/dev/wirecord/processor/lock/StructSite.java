@@ -12,6 +12,10 @@ import java.util.stream.IntStream;
  */
 record StructSite(StructDeclaration declaration, StructScope scope, List<LockedField> locked, List<FieldPair> pairs) {
 
+    AdviceSyntax syntax() {
+        return AdviceSyntax.of(declaration);
+    }
+
     /** Returns the removed fields of a class that may have been renamed to this new one. */
     List<LockedField> renamedTo(LockedField added) {
         return locked.stream()

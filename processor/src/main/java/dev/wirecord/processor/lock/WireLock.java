@@ -35,6 +35,8 @@ public final class WireLock {
     private final SortedMap<String, LockedMessage> locked;
     private final TreeMap<String, LockedMessage> updated;
     private final TreeMap<String, LockedMessage> drafts;
+    private final SharedRecords sharedRecords = new SharedRecords();
+    private final SharedTagCheck sharedTags = new SharedTagCheck();
     private @Nullable BaseLock base;
     private boolean hasUncheckedBlocks;
 
@@ -95,6 +97,15 @@ public final class WireLock {
         }
     }
 
+    /** Registers the records of a message. Call it for all messages before adding any, because advice depends on the others. */
+    public void registerRecords(MessageModel message) {
+        String record = message.body().className().canonicalName();
+        LockedMessage block = updated.get(record);
+        if (block != null && !block.versions().isNone()) {
+            sharedRecords.add(block.withRecord(record), message);
+        }
+    }
+
     /**
      * Compares a message with the lock, and adds its new stable versions and its draft.
      *
@@ -121,6 +132,7 @@ public final class WireLock {
                 declared,
                 declaration,
                 lastDraft == null ? Versions.NONE : lastDraft.versions(),
+                sharedRecords,
                 classExists,
                 initializers);
         LockedMessage before = updated.get(record);
@@ -139,7 +151,7 @@ public final class WireLock {
             // The fields of a draft that has not changed have had their notes.
             Versions added = (draft.equals(lastDraft) ? stable : declared.versions())
                     .intersect(above(before.versions().highest()));
-            updated.put(record, LockedLayouts.clipped(check.check(before, added, diagnostics), stable));
+            updated.put(record, LockedLayouts.clipped(check.check(before, added, sharedTags, diagnostics), stable));
             check.checkNewVersions(before, stable, diagnostics);
         } else if (!stable.isNone()) {
             updated.put(record, LockedLayouts.clipped(declared, stable));
@@ -175,6 +187,13 @@ public final class WireLock {
         LockedMessage block = updated.get(declaration.body().className().canonicalName());
         if (block != null && block.isEvent() && declaration.copyOf().isEmpty()) {
             new TaggedFieldsCheck(declaration.body(), isCompiled, diagnostics).check(block);
+        }
+    }
+
+    /** Prints the notes for new tags in records that several added messages share, unless an edit was rejected. */
+    public void noteSharedTags() {
+        if (diagnostics.isClean()) {
+            sharedTags.check(diagnostics);
         }
     }
 

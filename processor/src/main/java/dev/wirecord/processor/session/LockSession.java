@@ -104,7 +104,9 @@ public final class LockSession {
                             || earlier.stream().anyMatch(other -> other.type().equals(type)))
                     .isPresent();
             messages.forEach(message -> found.followKey(message.model(), keepsBlock));
+            messages.forEach(message -> found.registerRecords(message.model()));
             addStableVersions(found, messages, earlier);
+            found.noteSharedTags();
             messages.forEach(message -> found.noteRemovedTaggedFields(
                     message.declaration(),
                     struct -> compiled.hasPartOf(struct.anchor().element())));

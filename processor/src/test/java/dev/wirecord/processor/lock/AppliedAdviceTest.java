@@ -48,6 +48,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class AppliedAdviceTest extends OrderFixture {
 
+    private static final String OWN_COPY =
+            "its own copy of Line and compile again, because Order and Other need different declarations";
+
     private static final TypeChange INT_TO_LONG =
             new TypeChange("int", "long", "3L, 0L, 5_000_000_000L", "(long) old", "value.intValue()");
     private static final TypeChange NEW_CODE = newConstant("Status", "MoreStatuses", "DECLINED", "OK", "HELD");
@@ -199,6 +202,118 @@ class AppliedAdviceTest extends OrderFixture {
         order.addVersion();
 
         assertValuesArrive(kind, old, build(order, NEW_CODE.newProgram(order, section(heading, page))));
+    }
+
+    static Stream<Arguments> replacedFields() {
+        TypeChange status = new TypeChange(
+                "boolean",
+                "MoreStatuses",
+                "MoreStatuses.DECLINED, MoreStatuses.OK, MoreStatuses.HELD",
+                "old ? MoreStatuses.DECLINED : MoreStatuses.OK",
+                "value != MoreStatuses.OK");
+        TypeChange extracted = new TypeChange(
+                "int",
+                "Amount",
+                "new Amount(3, 0), new Amount(0, 0), new Amount(3, 2)",
+                "new Amount(old, 0)",
+                "value.qty()");
+        return Stream.concat(inKinds(status, REQUEST, RESPONSE), inKinds(extracted, BY_POSITION));
+    }
+
+    @ParameterizedTest
+    @MethodSource("replacedFields")
+    void replacedOrExtractedFieldKeepsEveryValue(Kind kind, TypeChange change) throws Exception {
+        EditedOrder order = withQty(kind, change.released());
+        Release old = build(order, change.oldProgram());
+        String replacement = change.edited() + " newQty";
+
+        String error = diagnostic(
+                "[LockFieldGone]", clean("-proc:only"), new EditedOrder(kind, replacement + "; TaggedFields unknown"));
+
+        assertFalse(error.contains("safe"), error);
+        String advice = alternative("If another field replaces it, keep both", error);
+        assertTrue(advice.contains("Add the replacement in a new version, and without a tag"), advice);
+        order.put(
+                "@(versions = '%d+', ignorable = %b) %s".formatted(order.addVersion(), kind == RESPONSE, replacement));
+        // The section replaces its first rule for a response.
+        String rules =
+                kind == RESPONSE ? namedSection(advice).replace(TypeChange.SET_RARELY, "") : namedSection(advice);
+        assertValuesArrive(kind, old, build(order, change.newProgram(order, rules)));
+    }
+
+    @Test
+    void sharedRecordIsCopiedBeforeItsFieldIsWidened() throws Exception {
+        MessageCodec<Object> old = compile(sharing(REQUEST, "1", "int qty", RESPONSE, "1", null));
+        List<String> errors =
+                errors(clean("-proc:only").compile(sharing(REQUEST, "1", "long qty", RESPONSE, "1", null)));
+        for (String error : errors) {
+            assertTrue(error.contains("Give each message " + OWN_COPY), error);
+            assertEquals(List.of(), Page.code(error));
+        }
+
+        String log = clean("-proc:only").compile(sharing(REQUEST, "1", "long qty", RESPONSE, "1", "long qty"));
+        String inRequest =
+                Page.matches("add `([^`]+)`, with `[^`]+` on Order", log).get(0);
+        String inResponse =
+                Page.matches("add `([^`]+)`, with `[^`]+` on Other", log).get(0);
+        MessageCodec<Object> now =
+                compile(sharing(REQUEST, "1-2", "int qty, " + inRequest, RESPONSE, "1-2", "int qty, " + inResponse));
+
+        Object large = create(now, line(now, 0, 5_000_000_000L));
+        assertEquals(large, pass(large, now, now));
+        assertThrows(UnsupportedVersionException.class, () -> pass(large, now, old));
+        assertEquals(
+                "Order[line=Line[qty=3]]",
+                pass(create(now, line(now, 3, 0L)), now, old).toString());
+        assertEquals(
+                "Order[line=Line[qty=3, newQty=0]]",
+                pass(create(old, line(old, 3)), old, now).toString());
+        assertTrue(inResponse.contains("ignorable = true"), inResponse);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            BY_NAME     | BY_POSITION | 1   | long a                       | true
+            BY_NAME     | BY_NAME     | 1-2 | long a                       | false
+            BY_POSITION | BY_POSITION | 1   | long a                       | false
+            BY_POSITION | BY_POSITION | 1-2 | long a                       | true
+            BY_POSITION | REQUEST     | 1   | String a, int b              | false
+            BY_POSITION | REQUEST     | 1-2 | String a, int b              | true
+            CLASSIC     | RESPONSE    | 1   | String a, int b              | true
+            DATA        | REQUEST     | 1-2 | @(nullable = '0+') String a  | true
+            DATA        | REQUEST     | 1   | ``                           | true
+            REQUEST     | RESPONSE    | 1   | ``                           | false
+            """)
+    void errorsForASharedRecordAgree(Kind kind, Kind other, String otherVersions, String edited, boolean needsCopies)
+            throws IOException {
+        assertCompiles(clean("-proc:only"), sharing(kind, "1", "String a", other, otherVersions, null));
+
+        List<String> errors =
+                errors(clean("-proc:only").compile(sharing(kind, "1", edited, other, otherVersions, null)));
+
+        assertEquals(2, errors.size(), errors.toString());
+        assertEquals(Page.code(errors.get(0)), Page.code(errors.get(1)));
+        errors.forEach(error -> assertEquals(needsCopies, error.contains(OWN_COPY), error));
+    }
+
+    /** Declares Order with the record Line, and Other with a record of the components {@code copy}, or with Line if that is null. */
+    private static JavaFileObject sharing(
+            Kind kind, String versions, String line, Kind other, String otherVersions, String copy) {
+        return withAnnotation(
+                kind.annotation(versions),
+                "Line line",
+                "public record Line(" + line + ") {} " + other.annotation(otherVersions)
+                        + (copy == null
+                                ? " record Other(Line line) {}"
+                                : " record Other(Copy line) {} record Copy(" + copy + ") {}"));
+    }
+
+    private static Object line(MessageCodec<Object> order, Object... components) throws ReflectiveOperationException {
+        return order.recordType()
+                .getRecordComponents()[0]
+                .getType()
+                .getConstructors()[0]
+                .newInstance(components);
     }
 
     static Stream<Arguments> newConstants() {
@@ -434,6 +549,24 @@ class AppliedAdviceTest extends OrderFixture {
         assertEquals(
                 "Order[qty=1999, price=3]",
                 pass(create(old, 1999, 3), old, compile(swapped.file())).toString());
+    }
+
+    @Test
+    void endingLeadsToTheUndoOfAnUnreleasedField() throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(BY_NAME, "int qty").file());
+        String released = Files.readString(lock());
+        compile(new EditedOrder(BY_NAME, "int qty; Integer limit").file());
+        EditedOrder widened = new EditedOrder(BY_NAME, "int qty; Long limit");
+
+        String section =
+                namedSection(alternative("For an unreleased field, or if nothing is released yet", error(widened)));
+
+        assertTrue(section.contains("delete wire.lock whenever it rejects an edit"), section);
+        assertTrue(section.contains("Restore the message's block from your last release"), section);
+        Files.writeString(lock(), released);
+        assertEquals(
+                "Order[qty=3, limit=null]",
+                pass(create(old, 3), old, compile(widened.file())).toString());
     }
 
     @Test
@@ -703,16 +836,19 @@ class AppliedAdviceTest extends OrderFixture {
         return compile(order.file());
     }
 
-    /** Adds the advised line under the lock's only enum or sealed field. */
+    /** Adds the advised line to the lock, at the place and with the indentation that the error specifies. */
     private void addLockLine(String error) throws IOException {
-        String line = Page.matches("add the line `([^`]+)` under shop.Order.\\w+ in wire.lock", error)
+        String line = Page.matches("add the line `([^`]+)`", error).get(0);
+        String field = Page.matches(
+                        "below the line of (\\w+) in the block of shop.Order, and indent it by two more spaces", error)
                 .get(0);
         Files.writeString(
-                lock(), Files.readString(lock()).replaceFirst(" as (enum|sealed).*\n", "$0    " + line + "\n"));
+                lock(), Files.readString(lock()).replaceFirst("( +)" + field + " .*\n", "$0$1  " + line + "\n"));
     }
 
+    /** Returns the first advice that applies if no field replaces another. */
     private static String firstAlternative(String error) {
-        return error.replaceFirst("\\. If .*", "");
+        return error.replaceFirst("\\. If (?!another field replaces it).*", "");
     }
 
     private static String alternative(String condition, String error) {

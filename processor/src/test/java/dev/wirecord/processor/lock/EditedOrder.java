@@ -28,6 +28,10 @@ final class EditedOrder {
         Kind(String annotation) {
             this.annotation = annotation;
         }
+
+        String annotation(Object versions) {
+            return annotation.formatted(versions);
+        }
     }
 
     private static final String TYPES = """
@@ -37,6 +41,7 @@ final class EditedOrder {
             enum MoreStatuses { #0 OK, #1 DECLINED, #2 HELD }
             enum Color { RED, GREEN }
             enum MoreColors { RED, GREEN, BLUE }
+            record Amount(int qty, int scale) {}
             @KafkaValue record Sku(String value) { public Sku { if (value.isEmpty()) throw new IllegalArgumentException(); } }
             """;
 
@@ -102,6 +107,6 @@ final class EditedOrder {
     JavaFileObject file() {
         String nested = retired.isEmpty() ? "" : "@KafkaRetired record Retired(" + String.join(", ", retired) + ") {}";
         return OrderFixture.withAnnotation(
-                kind.annotation.formatted(versions), String.join(", ", components.values()), members + nested + TYPES);
+                kind.annotation(versions), String.join(", ", components.values()), members + nested + TYPES);
     }
 }

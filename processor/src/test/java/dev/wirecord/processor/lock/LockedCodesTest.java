@@ -85,7 +85,7 @@ class LockedCodesTest extends OrderFixture {
                         type(kind, "#0 A").replace("S", "T") + type(kind, "#0 A2, #1 B")),
                 VERSION_NEW);
         Files.writeString(lock(), released);
-        assertRejected("add the line `1 = B` under shop.Order.S", clean(), added);
+        assertRejected("add the line `1 = B` below the line of S in the block of shop.Order", clean(), added);
         editLock("0 = A\n", "0 = A\n    1 = B\n");
         release(added);
     }

@@ -9,11 +9,11 @@ import com.google.testing.compile.Compilation;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.CompiledCode;
+import dev.wirecord.processor.fixture.DiagnosticText;
 import dev.wirecord.support.Page;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -169,7 +169,7 @@ class AdviceTest {
 
     private static String messages(Compilation compilation) {
         return compilation.diagnostics().stream()
-                .map(each -> each.getMessage(Locale.ROOT))
+                .map(each -> DiagnosticText.of(each))
                 .collect(Collectors.joining("\n"));
     }
 }

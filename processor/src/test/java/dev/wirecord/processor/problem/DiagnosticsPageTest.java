@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.wirecord.processor.diagnostic.SentenceLines;
+import dev.wirecord.processor.fixture.DiagnosticText;
 import dev.wirecord.support.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +50,8 @@ class DiagnosticsPageTest {
 
             An error fails the build, a warning fails it only with `-Werror`, and a note never does. `@SuppressWarnings("wirecord")` silences most warnings and notes, but no note of the [wire lock](lock.md) whose id starts with `Lock`.
 
+            A diagnostic with three or more sentences has a line for each. javac prints the first one above the source line, and the others below it. The Eclipse compiler prints them all on one line.
+
             The listings omit imports. Unless a listing names its file, it is inside `class Input` of the package `org.example`. Annotations named `@Json...` are Jackson's.
 
             A listing with a `wire.lock` has the option `-Awirecord.lock=wire.lock`. One with schema files has `-Awirecord.schemas=.` and, unless it shows otherwise or uses `copyOf`, [`@KafkaSchemas`](schemas.md) on the package.
@@ -81,8 +85,8 @@ class DiagnosticsPageTest {
                 assertTrue(
                         isCurrent, folder.id() + " is stale in " + PAGE + "; run this test with -Dgoldens.update=true");
             }
-            expected.append(
-                    "\n## " + folder.id() + "\n" + section.listing + MESSAGE_START + section.message + "\n```\n");
+            expected.append("\n## " + folder.id() + "\n" + section.listing + MESSAGE_START
+                    + SentenceLines.split(section.message).replace("\n", "\n  ") + "\n```\n");
         }
         if (Boolean.getBoolean("goldens.update")) {
             Files.writeString(PAGE, expected);
@@ -119,7 +123,8 @@ class DiagnosticsPageTest {
                     text.substring(0, heading),
                     new Section(
                             text.substring(heading + 1, message),
-                            text.substring(message + MESSAGE_START.length(), text.lastIndexOf("\n```"))));
+                            DiagnosticText.join(
+                                    text.substring(message + MESSAGE_START.length(), text.lastIndexOf("\n```")))));
         });
         return sections;
     }

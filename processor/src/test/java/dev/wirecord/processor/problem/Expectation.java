@@ -1,5 +1,6 @@
 package dev.wirecord.processor.problem;
 
+import dev.wirecord.processor.fixture.DiagnosticText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +46,7 @@ final class Expectation {
                 ? "(no-file)"
                 : Path.of(given.getSource().getName()).getFileName().toString();
         String kind = given.getKind().toString();
-        return line(
-                file, given.getLineNumber(), given.getColumnNumber(), kind, asOnPosix(given.getMessage(Locale.ROOT)));
+        return line(file, given.getLineNumber(), given.getColumnNumber(), kind, asOnPosix(DiagnosticText.of(given)));
     }
 
     /** Replaces what differs on Windows: the separator in paths, and the exception for reading a directory. */

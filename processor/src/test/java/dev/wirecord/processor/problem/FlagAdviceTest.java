@@ -7,11 +7,11 @@ import com.google.testing.compile.Compilation;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.CompiledCode;
+import dev.wirecord.processor.fixture.DiagnosticText;
 import dev.wirecord.processor.fixture.Sources;
 import dev.wirecord.processor.fixture.Values;
 import dev.wirecord.support.Page;
 import java.util.HexFormat;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,7 +73,7 @@ class FlagAdviceTest {
     private static String advice(String message, String field) {
         var errors = compile(message, field).errors();
         assertEquals(1, errors.size(), errors.toString());
-        return errors.get(0).getMessage(Locale.ROOT);
+        return DiagnosticText.of(errors.get(0));
     }
 
     private static String attributes(String names, String advice) {

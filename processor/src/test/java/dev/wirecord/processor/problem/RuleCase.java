@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.testing.compile.Compilation;
 import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.processor.fixture.Compilations;
+import dev.wirecord.processor.fixture.DiagnosticText;
 import dev.wirecord.processor.fixture.Folders;
 import dev.wirecord.processor.fixture.Sources;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -118,7 +118,7 @@ record RuleCase(String title, List<String> outcome, List<String> texts) {
                 case NOTE -> "note ";
                 default -> "warning ";
             };
-            String message = each.getMessage(Locale.ROOT);
+            String message = DiagnosticText.of(each);
             Matcher inSchema = IN_SCHEMA.matcher(message);
             given.add(kind + (inSchema.matches() ? inSchema.group(1) + inSchema.group(2) : inSource(each, message)));
         }

@@ -2,11 +2,11 @@ package dev.wirecord.processor.problem;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.processor.fixture.DiagnosticText;
 import dev.wirecord.processor.fixture.Folders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +21,7 @@ class SchemaWordsTest {
     private void assertProblems(String schema, String... expected) throws IOException {
         RuleCase rule = new RuleCase("", List.of(), List.of(schema));
         List<String> given = rule.compile(folder).diagnostics().stream()
-                .map(each -> each.getMessage(Locale.ROOT).replace(Folders.withSlashes(folder) + "/", ""))
+                .map(each -> DiagnosticText.of(each).replace(Folders.withSlashes(folder) + "/", ""))
                 .toList();
         assertEquals(String.join("\n", expected), String.join("\n", given));
     }

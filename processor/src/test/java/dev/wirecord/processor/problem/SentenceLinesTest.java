@@ -1,0 +1,66 @@
+package dev.wirecord.processor.problem;
+
+import static dev.wirecord.processor.fixture.Sources.message;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.wirecord.processor.diagnostic.SentenceLines;
+import dev.wirecord.processor.fixture.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the layout of long diagnostics. */
+class SentenceLinesTest {
+
+    @Test
+    void javacPrintsTheCauseAboveTheSourceAndTheAdviceBelowIt(@TempDir Path folder) throws IOException {
+        Path lock = Files.writeString(folder.resolve("wire.lock"), "shop.Order: data, versions 0, flexible none\n");
+
+        String log = new Workspace(folder)
+                .withOption("-Awirecord.lock=" + lock)
+                .compileVerbatim(message("shop.Order", "int id"));
+
+        assertEquals(
+                """
+                error: [LockFieldNew] id is new, but released programs use version 0 without it.
+                public record Order(int id) {}
+                                        ^
+                  Write `@KafkaField(versions = "1+") int id`, with `versions = "0-1"` on Order.
+                  If shop.Order itself was never released, you can delete its block from wire.lock, but values that are already stored may then be misread.
+                  For an unreleased field, or if nothing is released yet, see "Undo an unreleased edit" in the manual's lock.md.
+                1 error
+                """.lines().toList(),
+                log.substring(log.indexOf("error:")).lines().toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "`@KafkaField(defaultValue = \"Dr. No one\") String $1`",
+                "\"Dr. No one\"",
+                "\"a \\\"Dr. No one\\\" b\"",
+                "`shop.Order.Coupon: <reason>`",
+                "/home/J. Doe/wire.lock"
+            })
+    void codeQuotedTextAndPathsStayWhole(String text) {
+        assertEquals(
+                "[Id] It is " + text + ".\nWrite " + text + ".\nA build follows.",
+                SentenceLines.split("[Id] It is " + text + ". Write " + text + ". A build follows."));
+    }
+
+    @Test
+    void shortDiagnosticStaysOnOneLine() {
+        assertEquals("[Id] It is new. Remove it.", SentenceLines.split("[Id] It is new. Remove it."));
+    }
+
+    @Test
+    void laterLinesKeepTheirLayout() {
+        assertEquals(
+                "[Id] It failed.\nReport it.\nThe trace:\nNot found. Not open.",
+                SentenceLines.split("[Id] It failed. Report it. The trace:\nNot found. Not open."));
+    }
+}
