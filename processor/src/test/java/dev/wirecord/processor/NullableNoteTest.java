@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.testing.compile.Compilation;
 import dev.wirecord.processor.fixture.Compilations;
+import dev.wirecord.processor.fixture.DiagnosticText;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,8 +27,8 @@ class NullableNoteTest {
         assertEquals(
                 List.of("NOTE [NullableIdle] note", "NOTE [NullableIdle] raw"),
                 compilation.diagnostics().stream()
-                        .map(each -> each.getKind() + " "
-                                + each.getMessage(Locale.ROOT).replaceFirst(" is never null.*", ""))
+                        .map(each ->
+                                each.getKind() + " " + DiagnosticText.of(each).replaceFirst(" is never null.*", ""))
                         .toList());
         assertEquals(generated(compile(target, components.replace("@Nullable", ""))), generated(compilation));
     }

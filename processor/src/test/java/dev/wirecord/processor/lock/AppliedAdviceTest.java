@@ -292,17 +292,23 @@ class AppliedAdviceTest extends OrderFixture {
                 errors(clean("-proc:only").compile(sharing(kind, "1", edited, other, otherVersions, null)));
 
         assertEquals(2, errors.size(), errors.toString());
-        assertEquals(Page.code(errors.get(0)), Page.code(errors.get(1)));
+        assertEquals(declarations(errors.get(0)), declarations(errors.get(1)));
         errors.forEach(error -> assertEquals(needsCopies, error.contains(OWN_COPY), error));
+    }
+
+    private static List<String> declarations(String error) {
+        return Page.code(error).stream().filter(code -> !code.equals("copyOf")).toList();
     }
 
     /** Declares Order with the record Line, and Other with a record of the components {@code copy}, or with Line if that is null. */
     private static JavaFileObject sharing(
             Kind kind, String versions, String line, Kind other, String otherVersions, String copy) {
+        // A response with only version 1 cannot become flexible in version 2.
+        String annotation = other.annotation(otherVersions).replace("flexible = '2+', ", "");
         return withAnnotation(
                 kind.annotation(versions),
                 "Line line",
-                "public record Line(" + line + ") {} " + other.annotation(otherVersions)
+                "public record Line(" + line + ") {} " + annotation
                         + (copy == null
                                 ? " record Other(Line line) {}"
                                 : " record Other(Copy line) {} record Copy(" + copy + ") {}"));

@@ -121,7 +121,7 @@ class JavaFactsTest extends OrderFixture {
     void theLineThatTheErrorSuggestsOverridesTheCheck(String before, String after) throws IOException {
         release(with(before));
         String log = clean().compile(with(after));
-        Matcher line = Pattern.compile("change the line of shop.Order.A in wire.lock to `(.*)`")
+        Matcher line = Pattern.compile("change the line of A in the block of shop.Order in wire.lock to `(.*)`")
                 .matcher(log);
         assertTrue(line.find(), log);
 

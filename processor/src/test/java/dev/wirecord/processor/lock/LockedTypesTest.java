@@ -133,7 +133,7 @@ class LockedTypesTest extends OrderFixture {
     @Test
     void fieldsWithoutADefaultGetTheirOwnAdvice() throws IOException {
         release(with("Pay a, Size b"));
-        assertRejected("every version needs it", clean(), with("Size b"));
+        assertRejected("Every version needs a, because it has no default", clean(), with("Size b"));
         assertRejected("and add `@KafkaField(versions = \"1+\") int newA`", clean(), with("int a, Size b"));
         assertRejected("Retired(@KafkaField(after = \"a\", defaultValue = \"1\") byte b)", clean(), with("Pay a"));
         release(

@@ -25,8 +25,8 @@ class AdapterHintsTest {
                 }
                 """));
         assertThat(compilation)
-                .hadErrorContaining("Millis is in `adapters`, but has a toWire(Date) that is not static."
-                        + " Give it `static W toWire(Date)` and `static Date fromWire(W)`");
+                .hadErrorContaining("Millis is in `adapters`, but has a toWire(Date) that is not static.\n"
+                        + "  Give it `static W toWire(Date)` and `static Date fromWire(W)`");
         assertThat(compilation).hadErrorContaining("a class X with `static W toWire(Locale)`");
     }
 
