@@ -34,7 +34,7 @@ class KafkaEnumAdviceTest {
                 """, "");
         assertEquals(
                 List.of("code", "code", "code", "`toString()`", "`toString()`", "`toString()`"),
-                Page.matches("converts it to its (\\S+)\\. ", log));
+                Page.matches("converts it to its (\\S+)\\.\\R", log));
     }
 
     @Test
