@@ -10,6 +10,7 @@ import com.google.testing.compile.Compilation;
 import com.google.testing.compile.Compiler;
 import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.processor.fixture.Compilations;
+import dev.wirecord.processor.fixture.JavacErrors;
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.File;
 import java.io.IOException;
@@ -189,7 +190,7 @@ class ExistingBuildersTest {
                         ITEM,
                         IMPORTS);
 
-        assertEquals(List.of("[UnsupportedType]", "cannot find symbol"), problems(compilation));
+        assertEquals(List.of("[UnsupportedType]", JavacErrors.MISSING_SYMBOL), problems(compilation));
     }
 
     @ParameterizedTest
@@ -213,7 +214,7 @@ class ExistingBuildersTest {
     /** Returns the id of each diagnostic, or the first line of one without an id, in alphabetical order. */
     private static List<String> problems(Compilation compilation) {
         return compilation.diagnostics().stream()
-                .map(each -> each.getMessage(Locale.ROOT).replaceFirst("(?s)((?<=]) |\\R).*", ""))
+                .map(each -> each.getMessage(Locale.getDefault()).replaceFirst("(?s)((?<=]) |\\R).*", ""))
                 .sorted()
                 .toList();
     }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.processor.fixture.JavacErrors;
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,7 +98,8 @@ class ExportTest {
     @Test
     void writesNothingIfTheCompilationFails() {
         assertContains(
-                "incompatible types", main.compile(QUOTA, source("shop.Broken", "class Broken { int i = \"\"; }")));
+                JavacErrors.BOOLEAN_AS_INT,
+                main.compile(QUOTA, source("shop.Broken", "class Broken { int i = true; }")));
         assertContains("error", main.compile(QUOTA, message("shop.Broken", "char c")));
         assertFalse(Files.exists(export));
     }

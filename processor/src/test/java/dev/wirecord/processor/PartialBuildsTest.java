@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.processor.fixture.JavacErrors;
 import dev.wirecord.processor.fixture.Workspace;
 import dev.wirecord.processor.incremental.ClassOutput;
 import java.io.IOException;
@@ -118,7 +119,7 @@ class PartialBuildsTest {
     void anyCompilationThatSucceedsUnlistsADeletedMessage() throws IOException {
         delete("GetRequest");
 
-        assertTrue(app.compile(write("Main", "class Main { GetRequest last; }")).contains("cannot find symbol"));
+        assertTrue(app.compile(write("Main", "class Main { GetRequest last; }")).contains(JavacErrors.MISSING_SYMBOL));
         assertRegistry("GetRequest", "PutRequest");
 
         assertEquals("", app.compile(unrelated()));
@@ -155,7 +156,7 @@ class PartialBuildsTest {
         String log = workspace(classes)
                 .compile(write("PutRequest", declaration("PutRequest", 1002) + " class Typo { int i = j; }"));
 
-        assertTrue(log.contains("cannot find symbol"), log);
+        assertTrue(log.contains(JavacErrors.MISSING_SYMBOL), log);
         assertClasses("shop", "GetRequest{Builder,Codec}.class", "GetRequestBuilder", "GetRequestCodec");
 
         assertEquals("", workspace(classes).compile(request("PutRequest", 1002)));
@@ -175,7 +176,7 @@ class PartialBuildsTest {
         String log = app.compile(
                 withoutPath("Main", "class Main { Object first = new " + name + "(7); }"),
                 withoutPath("StoreRequest", key));
-        assertTrue(log.contains("cannot find symbol"), log);
+        assertTrue(log.contains(JavacErrors.MISSING_SYMBOL), log);
         Files.move(backup, classFile);
 
         assertDecodes(name, key);
@@ -316,7 +317,7 @@ class PartialBuildsTest {
         String log = workspace(classes)
                 .compile(write("GetRequest", "record GetRequest(int id) { static int i = j; }"), source("PutRequest"));
 
-        assertTrue(log.contains("cannot find symbol"), log);
+        assertTrue(log.contains(JavacErrors.MISSING_SYMBOL), log);
         assertTrue(Files.exists(classes.resolve("shop/GetRequestBuilder.class")));
     }
 

@@ -11,6 +11,7 @@ import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.CompiledCode;
 import dev.wirecord.processor.fixture.Folders;
+import dev.wirecord.processor.fixture.JavacErrors;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
@@ -98,7 +99,7 @@ class WholeApisTest {
                 record QuotaResponse(int id) {}
                 """));
         // Javac's, as nothing makes the class.
-        assertThat(compilation).hadErrorContaining("cannot find symbol");
+        assertThat(compilation).hadErrorContaining(JavacErrors.MISSING_SYMBOL);
         assertTrue(compilation.errors().stream()
                 .noneMatch(error -> error.getMessage(Locale.ROOT).contains("ApiIncomplete")));
     }

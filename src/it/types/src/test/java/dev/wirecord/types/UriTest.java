@@ -5,6 +5,7 @@ import static dev.wirecord.types.Codecs.codec;
 import static dev.wirecord.types.Codecs.invalid;
 import static dev.wirecord.types.Codecs.malformed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaField;
@@ -13,6 +14,7 @@ import dev.wirecord.annotation.MessageType;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.logical.LogicalType;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +53,9 @@ class UriTest {
         MalformedMessageException error = malformed(Link.class, 0, "0000 00000001 0003 611b62");
         assertEquals("mirrors[0]", error.fieldPath().orElseThrow());
         assertEquals(
-                "invalid URI \"a?b\": Illegal character in path",
+                "invalid URI \"a?b\": "
+                        + assertThrows(URISyntaxException.class, () -> new URI("a b"))
+                                .getReason(),
                 error.getCause().getMessage());
     }
 

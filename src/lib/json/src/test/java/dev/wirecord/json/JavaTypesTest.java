@@ -17,6 +17,7 @@ import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -212,7 +213,10 @@ class JavaTypesTest {
     @Test
     void convertsWithAdapters() {
         assertConverts(Link.class, new Link(URI.create("urn:a")), "{'target':'urn:a'}");
-        assertRejects("target", "Illegal character", () -> read(Link.class, "{'target':'a b'}"));
+        assertRejects(
+                "target",
+                assertThrows(URISyntaxException.class, () -> new URI("a b")).getReason(),
+                () -> read(Link.class, "{'target':'a b'}"));
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.json.internal.SchemaText;
+import java.net.URI;
+import java.net.URISyntaxException;
 import org.junit.jupiter.api.Test;
 
 /** Checks that tools with only a schema write no URI that a codec would reject. */
@@ -26,7 +28,9 @@ class UriFieldsTest {
     @Test
     void anInvalidUriIsRejected() {
         assertEquals(
-                "Link v1, page: found the string \"a b\", expected a URI: Illegal character in path",
+                "Link v1, page: found the string \"a b\", expected a URI: "
+                        + assertThrows(URISyntaxException.class, () -> new URI("a b"))
+                                .getReason(),
                 assertThrows(WirecordJsonException.class, () -> json.fromJson("{\"page\":\"a b\"}", 1))
                         .getMessage());
     }

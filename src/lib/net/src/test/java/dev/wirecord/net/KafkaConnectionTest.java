@@ -42,6 +42,7 @@ import dev.wirecord.oracle.broker.KafkaBroker;
 import dev.wirecord.record.Records;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.cert.CertPathBuilderException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -235,10 +236,13 @@ class KafkaConnectionTest {
         String otherHost = secure.tls().replace("127.0.0.1", "localhost");
         assertRefused(
                 SSLException.class, "localhost", KafkaConnection.to(otherHost).tls(trust));
-        assertRefused(
-                SSLException.class,
-                "unable to find valid certification path",
-                KafkaConnection.to(secure.tls()).tls(SSLContext.getDefault()));
+        KafkaConnectionBuilder untrusted = KafkaConnection.to(secure.tls()).tls(SSLContext.getDefault());
+        Throwable reason = assertThrows(UncheckedIOException.class, untrusted::open);
+        while (reason.getCause() != null) {
+            reason = reason.getCause();
+        }
+        assertInstanceOf(CertPathBuilderException.class, reason);
+        assertRefused(SSLException.class, String.valueOf(reason.getMessage()), untrusted);
         assertRefused(
                 SSLException.class,
                 "does the listener use TLS?",
