@@ -185,6 +185,22 @@ class PartialBuildsTest {
         assertRegistry("GetRequest", "PutRequest");
     }
 
+    /** The new name also gets a new key, so that the lock misses the old message. */
+    @ParameterizedTest
+    @CsvSource({"PutRequest, 1002", "GetRequest, 1001"})
+    void aRenameThatTheLockRejectsAndIsUndoneKeepsTheCodec(String name, int key) throws IOException {
+        assertEquals("", app.compile(withoutPath("GetRequest", 1001), withoutPath("PutRequest", 1002)));
+        Path classFile = classes.resolve("shop/" + name + ".class");
+        Path backup = Files.move(classFile, root.resolve("backup"));
+
+        String log = app.compile(withoutPath("StoreRequest", 1003));
+        assertTrue(log.contains("[LockMessageGone]"), log);
+        Files.move(backup, classFile);
+
+        assertDecodes(name, key);
+        assertRegistry("GetRequest", "PutRequest");
+    }
+
     @Test
     void aMovedMessageLosesItsGeneratedClassesAlthoughTheIndexHasNoSourcePaths() throws IOException {
         app = workspace(classes);
