@@ -27,6 +27,8 @@ import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -75,6 +77,18 @@ class PlainMappersTest {
 
     private static byte[] encode(Order order) {
         return CodecRegistry.load().codec(Order.class).encodeWithVersion(order, 1);
+    }
+
+    /** Java 26 and later warn if a mapper sets a final field (JEP 500). */
+    @Test
+    void theStoredFieldsOfAnOpenEnumAreNotFinal() {
+        assertEquals(
+                List.of("isMapped"),
+                Stream.of(OpenEnum.class.getDeclaredFields())
+                        .filter(field ->
+                                Modifier.isFinal(field.getModifiers()) && !Modifier.isStatic(field.getModifiers()))
+                        .map(Field::getName)
+                        .toList());
     }
 
     @ParameterizedTest
