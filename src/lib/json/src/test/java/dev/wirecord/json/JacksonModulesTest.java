@@ -14,6 +14,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,12 +89,38 @@ class JacksonModulesTest {
     private static final OpenEnum<Priority> HIGH = OpenEnum.of(Priority.HIGH);
     private static final TaggedFields TAGS = TaggedFields.of(TaggedField.of(0, (byte) 1));
 
-    static Stream<Named<Mapper>> mappers() {
+    /** Not a record, because Jackson 2 itself cannot serialize a mapper that has read one. */
+    static final class Bean {
+        public Map<OpenEnum<Status>, OpenEnum<Status>> all = Map.of(PAID, PAID);
+        public TaggedFields unknown = TAGS;
+    }
+
+    static Stream<Named<Mapper>> mappers() throws IOException, ClassNotFoundException {
+        // Only our module, because Jackson 2's module for java.time is not serializable.
+        ObjectMapper two = new ObjectMapper().registerModule(new WirecordJackson2Module());
+        JsonMapper three = JsonMapper.builder().findAndAddModules().build();
+        // A mapper that has been used also holds cached serializers and deserializers.
+        for (Mapper mapper : List.of(Mapper.of(two), Mapper.of(three))) {
+            assertEquals(Map.of(PAID, PAID), mapper.copy(new Bean(), Bean.class).all);
+        }
         return Stream.of(
                 named("Jackson 2", Mapper.of(new ObjectMapper().findAndRegisterModules())),
                 named(
                         "Jackson 3",
-                        Mapper.of(JsonMapper.builder().findAndAddModules().build())));
+                        Mapper.of(JsonMapper.builder().findAndAddModules().build())),
+                named("Jackson 2 after Java serialization", Mapper.of((ObjectMapper) copyOf(two))),
+                named("Jackson 3 after Java serialization", Mapper.of((JsonMapper) copyOf(three))));
+    }
+
+    /** Copies a mapper as Flink and Spark copy the fields of a function. */
+    private static Object copyOf(Object mapper) throws IOException, ClassNotFoundException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (var out = new ObjectOutputStream(bytes)) {
+            out.writeObject(mapper);
+        }
+        try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+            return in.readObject();
+        }
     }
 
     @ParameterizedTest
