@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes an {@code Object}, a {@code Map<String, Object>} or a {@code List<Object>} that has no adapter in an event by
- * name. It has the bytes and limits of {@link AsJson}, and also writes UUIDs, enum names and {@code java.time} values as
+ * name. It has the bytes and limits of {@link AsJson}, and also writes UUIDs, enum names and complete dates, times and durations as
  * strings, which decode as strings. Generated code uses this class; programs do not need it. Thread-safe.
  */
 @SuppressWarnings("exports") // callers do not need JSpecify

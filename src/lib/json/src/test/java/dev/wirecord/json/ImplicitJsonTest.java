@@ -26,9 +26,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -193,5 +196,19 @@ class ImplicitJsonTest {
 
     private static <T> T decode(Class<T> type, Object written) {
         return CODECS.codec(type).decodeWithVersion(encode(written));
+    }
+
+    @Test
+    void theErrorForAPartialDateListsTheAcceptedTimeClasses() {
+        for (Object value : List.of(Year.of(2027), YearMonth.of(2027, 1), MonthDay.of(1, 2))) {
+            String error = assertThrows(IllegalArgumentException.class, () -> ImplicitJson.toWire(value))
+                    .toString();
+
+            assertTrue(error.contains(value.getClass().getName()), error);
+            assertTrue(
+                    error.contains("enum, Instant, LocalDate, LocalTime, LocalDateTime, OffsetTime, OffsetDateTime,"
+                            + " ZonedDateTime, Duration, Period or null"),
+                    error);
+        }
     }
 }

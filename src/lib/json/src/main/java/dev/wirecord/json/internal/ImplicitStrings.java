@@ -16,6 +16,10 @@ import java.util.UUID;
 /** The values that implicit JSON writes as strings. The texts are those of Jackson's ISO-8601 output, and are stored. */
 final class ImplicitStrings {
 
+    /** The java.time classes that {@link #convert} accepts, for error messages. */
+    static final String TIME_CLASSES =
+            "Instant, LocalDate, LocalTime, LocalDateTime, OffsetTime, OffsetDateTime, ZonedDateTime, Duration, Period";
+
     private ImplicitStrings() {}
 
     /** Returns the text of such a value, and any other value unchanged. */

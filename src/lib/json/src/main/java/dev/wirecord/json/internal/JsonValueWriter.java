@@ -50,7 +50,8 @@ public final class JsonValueWriter {
     public static String writeImplicit(Object value) {
         return new JsonValueWriter(
                         ImplicitStrings::convert,
-                        "a Map, List, String, Number, Boolean, UUID, enum, java.time value or null",
+                        "a Map, List, String, Number, Boolean, UUID, enum, " + ImplicitStrings.TIME_CLASSES
+                                + " or null",
                         ". To store other classes, give the field an adapter whose toWire calls convertValue of your ObjectMapper. If the field is locked, also change its line in the wire lock as the compiler's error shows; see \"Free-form JSON\" in the manual's reference/events.md")
                 .document(value);
     }
