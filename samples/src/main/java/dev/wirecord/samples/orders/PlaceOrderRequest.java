@@ -22,7 +22,7 @@ public record PlaceOrderRequest(
         Map<String, Integer> items,
         Shipping shipping,
         @KafkaField(versions = "1+") Optional<String> note,
-        @KafkaField(tag = 0) Duration timeout) {
+        @KafkaField(tag = 0, tagged = "0+") Duration timeout) {
 
     public enum Shipping {
         @KafkaCode(0)

@@ -4,9 +4,11 @@ import static dev.wirecord.support.Page.withoutWhitespace;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.samples.orders.OrderSample;
+import dev.wirecord.samples.txn.TxnSample;
 import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
 import java.io.ByteArrayOutputStream;
@@ -58,6 +60,27 @@ class ReadmeTest {
         assertEquals(expected, outputOf(OrderSample::main));
         assertEquals(List.of(expected), outputs(README));
         assertTrue(Files.readString(Path.of("pom.xml")).contains("<exec.mainClass>" + OrderSample.class.getName()));
+    }
+
+    @Test
+    void theOtherSamplePrintsBothFramesOfAddOffsetsToTxn() {
+        String request = "00000018" + "0019" + "0004" + "00000000" + "0000" + "00" // size and header v2
+                + "01" + "0000000000000000" + "0000" + "01" + "00";
+        String response = "0000000c" + "00000000" + "00" // size and header v1
+                + "00000000" + "0000" + "00";
+
+        assertLinesMatch(
+                List.of(
+                        "AddOffsetsToTxnRequest v4, 28 bytes: " + request,
+                        ">> tree >>",
+                        ".*ProducerId +int64 .*0x0010, 8B.*",
+                        ">> tree >>",
+                        "AddOffsetsToTxnResponse v4, 16 bytes: " + response,
+                        ">> tree >>",
+                        ".*ErrorCode +int16 .*0x000d, 2B.*",
+                        ">> tree >>"),
+                outputOf(TxnSample::main).lines().toList());
+        assertTrue(README.text().contains("-Dexec.mainClass=" + TxnSample.class.getName()));
     }
 
     @Test
