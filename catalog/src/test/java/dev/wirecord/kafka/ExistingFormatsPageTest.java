@@ -316,7 +316,10 @@ class ExistingFormatsPageTest {
         String advice = "AddOffsetsToTxnRequest. Both declare the same message: remove one, or use its codec's INSTANCE"
                 + " without a registry. To let one provider replace the codecs of another, write"
                 + " CodecRegistry.of(new dev.wirecord.kafka.KafkaCodecs()).with(new "
-                + own.getClass().getName() + "())";
+                + own.getClass().getName() + "())"
+                + ". Pass that to registry(...) of the builder of a connection, server, proxy or mock."
+                + " A provider's default name can change when you add a message, so set it with"
+                + " -Awirecord.provider=NAME, with a different qualified name in each module";
         for (var error : List.of(
                 assertThrows(DuplicateCodecException.class, () -> CodecRegistry.of(own, catalog)),
                 assertThrows(DuplicateCodecException.class, () -> CodecRegistry.of(catalog, own)))) {

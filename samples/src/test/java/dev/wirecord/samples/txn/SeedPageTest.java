@@ -2,6 +2,7 @@ package dev.wirecord.samples.txn;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.frame.Frames;
@@ -72,6 +73,29 @@ class SeedPageTest {
         ResponseFrame<?> back = frames.decodeResponse(ByteBuffer.wrap(frame), 25, 4);
         assertEquals(new ResponseHeader(0), back.header());
         assertEquals(smallest, back.body());
+    }
+
+    @Test
+    void aLookupByKeyEncodesTheBody() {
+        assertArrayEquals(
+                HexFormat.of().parseHex("0274" + "0000000000000007" + "0002" + "0267" + "00"),
+                registry.request(25, 4).encodeObject(new AddOffsetsToTxnRequest("t", 7, (short) 2, "g")));
+    }
+
+    @Test
+    void aLookupByKeyRejectsAnotherClassAndNull() {
+        var codec = registry.request(25, 4);
+        var response = new AddOffsetsToTxnResponse(0, (short) 0);
+        String start = "message must be a dev.wirecord.samples.txn.AddOffsetsToTxnRequest, but was ";
+
+        assertEquals(
+                start + "a dev.wirecord.samples.txn.AddOffsetsToTxnResponse",
+                assertThrows(IllegalArgumentException.class, () -> codec.encodeObject(response))
+                        .getMessage());
+        assertEquals(
+                start + "null",
+                assertThrows(IllegalArgumentException.class, () -> codec.encodeObject(null))
+                        .getMessage());
     }
 
     /** The tree's groups: frame, header and body, each from its first leaf to its last. */

@@ -47,7 +47,7 @@ public final class RoundTrip<T> {
      */
     public static <T> RoundTrip<T> of(Class<T> recordType) {
         Objects.requireNonNull(recordType, "recordType must not be null");
-        return of(CodecRegistry.load(recordType.getClassLoader()).codec(recordType));
+        return of(CodecRegistry.codecOf(recordType));
     }
 
     /** Creates a check for a generated or hand-written codec. */
