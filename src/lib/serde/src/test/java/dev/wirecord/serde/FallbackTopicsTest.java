@@ -61,6 +61,16 @@ class FallbackTopicsTest {
         assertEquals(ORDER, deserializer().deserialize(topic, bytes));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"prices_retry_1000", "error.prices.billing", "dead-letter-topic-prices"})
+    void aTopicWithoutAStandardSuffixMustBeListed(String topic) {
+        assertThrows(SerializationException.class, () -> deserializer().deserialize(topic, JSON));
+
+        configs.put(TOPICS, "prices, " + topic);
+
+        assertEquals("{}", deserializer().deserialize(topic, JSON));
+    }
+
     @Test
     void anyOtherTopicIsAnErrorThatIsLoggedOnce() {
         WirecordDeserializer<Object> deserializer = deserializer();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.support.Allocation;
 import java.io.ByteArrayInputStream;
@@ -155,6 +156,54 @@ class TypeHeaderTest {
                 () -> serializer().serialize("sales-dlt", typed(), new Elsewhere.Sale("web")));
         assertRejected(
                 () -> deserializer().deserialize("later", headers, bytes), "ambiguous", Elsewhere.Sale.class.getName());
+    }
+
+    private List<String> warningsOfConfigure() {
+        try (CapturedLog log = new CapturedLog(WirecordSerde.class)) {
+            deserializer().close();
+            return log.lines();
+        }
+    }
+
+    @Test
+    void aDefaultClassWithTheNameOfAnotherEventGetsAWarning() {
+        configs.put("wirecord.value.class", Sale.class);
+        assertEquals(List.of(), warningsOfConfigure());
+
+        String other = Elsewhere.Sale.class.getName();
+        configs.put("wirecord.value.class", other);
+        assertEquals(
+                List.of("WARNING The type header cannot show whether a value is Sale (" + other + ") or Sale ("
+                        + Sale.class.getName()
+                        + "). In an unlisted topic, such as a shared dead letter topic, each is read as "
+                        + other + ". Give each class its own topics, list them in wirecord.value.topics, and remove"
+                        + " wirecord.value.class"),
+                warningsOfConfigure());
+
+        configs.remove("wirecord.value.class");
+        configs.put("wirecord.value.topics", "sales:" + Sale.class.getName() + ", other:" + other);
+        assertEquals(List.of(), warningsOfConfigure());
+        Map.of("sales-dlt", SALE, "other-dlt", new Elsewhere.Sale("web")).forEach((topic, value) -> {
+            Headers headers = typed();
+            byte[] bytes = serializer().serialize(topic, headers, value);
+            assertEquals(value, deserializer().deserialize(topic, headers, bytes));
+        });
+    }
+
+    @Test
+    void aCopyAsTheDefaultClassGetsNoWarning(@TempDir Path directory) throws Exception {
+        Files.writeString(
+                directory.resolve("Sale.json"),
+                SchemaPrinter.print(CodecRegistry.codecOf(Sale.class).schema()));
+        configs.put(
+                "wirecord.value.class",
+                Generation.compile(
+                        directory.resolve("classes"),
+                        "Sold",
+                        "@KafkaEvent(byName = true, copyOf = \"Sale.json\") public record Sold(String id) {}",
+                        "-Awirecord.schemas=" + directory));
+
+        assertEquals(List.of(), warningsOfConfigure());
     }
 
     @Test
