@@ -76,6 +76,30 @@ class CustomApiPagesTest {
                 Run.of("find", name, "--schemas", schemas.toString()).expect(0).out(), "key 1002");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Search", "Index", "Explain"})
+    void noApiPageDiffersFromAFixedPageOnlyInCase(String name) throws IOException {
+        schema(name + "Request", 1001, "request", "0-1", COUNT);
+        schema(name + "Response", 1001, "response", "0-1", COUNT);
+        writeSite();
+
+        assertFalse(List.of(pages.toFile().list()).contains(name + ".html"));
+        assertContains(page("index"), "href=\"" + name + "-v1.html\"");
+        assertContains(page(name + "-v1"), name + "Request v1");
+    }
+
+    @Test
+    void apisOfTheSameNameKeepBothPages() throws IOException {
+        schema("PayRequest", 1001, "request", "0", COUNT);
+        schema("PayResponse", 1001, "response", "0", COUNT);
+        schema("Pay", 1002, "request", "0", COUNT);
+        schema("Receipt", 1002, "response", "0", COUNT);
+        writeSite();
+
+        assertContains(page("Pay"), "PayResponse v0");
+        assertContains(page("Pay-1002"), "Receipt v0");
+    }
+
     @Test
     void singleMessagesReplaceNoOtherPage() throws IOException {
         schema("SearchRequest", 1001, "request", "0", COUNT);

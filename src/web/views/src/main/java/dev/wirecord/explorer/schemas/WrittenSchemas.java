@@ -3,6 +3,7 @@ package dev.wirecord.explorer.schemas;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.explorer.facts.EntrySchemas;
 import dev.wirecord.explorer.older.OlderKafka;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldSchema;
@@ -59,7 +60,7 @@ public final class WrittenSchemas {
             text.append('\n');
             return;
         }
-        MessageSchema schema = registry.codec(entry.name()).schema();
+        MessageSchema schema = EntrySchemas.of(registry, entry);
         column(schema.about());
         column(String.join(",", schema.listeners()));
         column(schema.latestVersionUnstable() ? "1" : "");
@@ -70,7 +71,7 @@ public final class WrittenSchemas {
     /** What the registry says of a retired message, which has no schema: the end of its error. */
     private static String retirement(CodecRegistry registry, CodecEntry entry) {
         try {
-            return registry.codec(entry.name()).schema().about();
+            return EntrySchemas.of(registry, entry).about();
         } catch (UnsupportedVersionException e) {
             String error = String.valueOf(e.getMessage());
             int reason = error.indexOf(": ");

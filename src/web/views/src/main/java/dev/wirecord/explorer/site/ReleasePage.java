@@ -37,7 +37,9 @@ public record ReleasePage(List<String> releases, List<Row> rows) {
     public record Cell(String text, boolean isNew) {}
 
     static ReleasePage of(List<Subject> subjects) {
-        Map<String, String> files = subjects.stream().collect(Collectors.toMap(Subject::name, Subject::file));
+        Map<String, String> files = subjects.stream()
+                .filter(subject -> Releases.hasApi(subject.name(), subject.apiKey()))
+                .collect(Collectors.toMap(Subject::name, Subject::file));
         List<Row> rows = Releases.apis().stream()
                 .map(api -> new Row(api, files.getOrDefault(api, ""), cells(api)))
                 .toList();

@@ -3,6 +3,7 @@ package dev.wirecord.explorer.site;
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.facts.CustomNames;
+import dev.wirecord.explorer.names.AmbiguousNames;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
 import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.schema.MessageSchema;
@@ -57,6 +58,7 @@ public final class Site {
     }
 
     private Site(CodecRegistry registry, boolean live, boolean custom) {
+        AmbiguousNames.checkForPages(registry);
         this.custom = custom;
         this.registry = registry;
         this.customNames = CustomNames.in(registry);
@@ -89,6 +91,10 @@ public final class Site {
             pages.put(subject.file(version), () -> version(versions.of(subject, version)));
         }
         pages.put(subject.file(), pages.get(subject.file(subject.latest())));
+        if (live) {
+            // Unlike file names, URLs are case-sensitive everywhere, so a server can have Search.html and search.html.
+            pages.putIfAbsent(subject.name() + ".html", pages.get(subject.file()));
+        }
         if (subject.versions().size() > 1) {
             pages.put(subject.comparison(), () -> render("comparison", comparisons.of(subject)));
         }

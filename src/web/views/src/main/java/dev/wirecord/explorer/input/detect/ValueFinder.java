@@ -7,6 +7,7 @@ import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explorer.facts.CustomNames;
+import dev.wirecord.explorer.facts.EntrySchemas;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.io.BigEndian;
 import dev.wirecord.schema.MessageSchema;
@@ -41,7 +42,7 @@ public final class ValueFinder {
             if (entry.type() == MessageType.DATA
                     && !CustomNames.isKafkaClass(entry.recordName())
                     && PrefixedTree.hasPrefix(entry.versions(), bytes)) {
-                Recognition found = explain(registry.codec(entry.name()).schema(), bytes, explainer);
+                Recognition found = explain(EntrySchemas.of(registry, entry), bytes, explainer);
                 int progress = progress(found.tree())
                         - (found.isSound() ? unknownTags(found.tree().root()) : 0);
                 if (progress > furthest) {
