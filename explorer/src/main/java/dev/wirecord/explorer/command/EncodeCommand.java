@@ -13,9 +13,12 @@ import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.json.JsonEncoder;
 import dev.wirecord.explorer.json.JsonTemplate;
+import dev.wirecord.explorer.names.MessageArguments;
+import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.json.internal.WriteRanges;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,8 +97,9 @@ public final class EncodeCommand implements Callable<Integer> {
         int version =
                 range.map(versions -> WriteRanges.highest(schema, versions)).orElseGet(() -> chosen.version(schema));
         if (template.isGiven(text != null || file != null)) {
-            boolean isCustom = CustomNames.in(registry).contains(schema.name());
-            template.print(schema, version, JsonTemplate.of(schema, version, isCustom), next(schema, version));
+            boolean isCustom = CustomNames.isCustom(registry, schema);
+            String next = next(arguments(chosen, chosen.registry(registry), schema), version);
+            template.print(schema, version, JsonTemplate.of(schema, version, isCustom), next);
             return ExitCodes.SOUND;
         }
         if (prefix.isGiven()) {
@@ -107,11 +111,18 @@ public final class EncodeCommand implements Callable<Integer> {
         return ExitCodes.SOUND;
     }
 
-    private String next(MessageSchema schema, int version) {
+    /** Returns the message's name, or the user's own arguments if that name does not select the message. */
+    private static String arguments(ChosenMessage chosen, CodecRegistry registry, MessageSchema schema) {
+        return MessageArguments.selects(new MessageNames(registry), schema.name(), schema)
+                ? schema.name()
+                : chosen.name().replace('$', '.') + (chosen.type() == MessageType.RESPONSE ? " --response" : "");
+    }
+
+    private String next(String message, int version) {
         if (prefix.isGiven()) {
             String range = target.version() == null ? "" : " --version " + target.version();
-            return "wirecord encode " + schema.name() + " --prefixed" + range + " -f FILE";
+            return "wirecord encode " + message + " --prefixed" + range + " -f FILE";
         }
-        return "wirecord encode " + schema.name() + " --version " + version + " -f FILE";
+        return "wirecord encode " + message + " --version " + version + " -f FILE";
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.explain.FieldPaths;
 import dev.wirecord.explorer.command.option.Candidates;
 import dev.wirecord.explorer.command.option.HelpOption;
 import dev.wirecord.explorer.command.option.JsonInput;
@@ -18,6 +19,7 @@ import dev.wirecord.explorer.command.terminal.ExitCodes;
 import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.json.EncodedJson;
 import dev.wirecord.explorer.json.JsonTemplate;
+import dev.wirecord.explorer.names.MessageArguments;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
 import dev.wirecord.explorer.schemafiles.LoadedMessages;
@@ -26,6 +28,7 @@ import dev.wirecord.explorer.send.ClientSecurity;
 import dev.wirecord.explorer.storage.TopicMessages;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
+import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -153,14 +156,22 @@ public final class SendCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         CodecRegistry registry = LoadedMessages.all();
         MessageNames messages = new MessageNames(registry);
-        String name = messages.api(api).name();
-        MessageSchema request = messages.message(name, MessageType.REQUEST);
-        Versions versions = versions(request, messages.message(name, MessageType.RESPONSE));
+        String selected = MessageArguments.ofApi(messages, api);
+        MessageSchema request = messages.message(selected, MessageType.REQUEST);
+        MessageSchema response = messages.message(selected, MessageType.RESPONSE);
+        Versions versions = versions(request, response);
         if (template.isGiven(text != null || file != null)) {
             int latest = versions.highest();
-            boolean isCustom = CustomNames.in(registry).contains(request.name());
+            boolean isCustom = CustomNames.isCustom(registry, request);
             JsonNode json = JsonTemplate.of(request, latest, isCustom).setAll(defaults(request));
-            template.print(request, latest, json, "wirecord send " + address + " " + name + " -f FILE");
+            String name = messages.api(api).name();
+            boolean isUnique = MessageArguments.selects(messages, name, request)
+                    && MessageArguments.selects(messages, name, response);
+            template.print(
+                    request,
+                    latest,
+                    json,
+                    "wirecord send " + address + " " + (isUnique ? name : selected) + " -f FILE");
             return ExitCodes.SOUND;
         }
         TopicMessages topics = decoding.resolve(registry);
@@ -181,6 +192,11 @@ public final class SendCommand implements Callable<Integer> {
             // Brokers refuse clients that do not say what they are, which is the schema's default.
             defaults.put("clientSoftwareName", "wirecord");
             defaults.put("clientSoftwareVersion", WirecordVersion.release());
+            // A custom request with this API key may have other fields.
+            defaults.retain(request.body().fields().stream()
+                    .filter(field -> field.type() == ScalarType.STRING)
+                    .map(field -> FieldPaths.component(field.name()))
+                    .toList());
         }
         return defaults;
     }

@@ -2,7 +2,6 @@ package dev.wirecord.explorer.schemafiles;
 
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecProvider;
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.explorer.schemas.codec.SchemaCodec;
 import dev.wirecord.schema.MessageSchema;
@@ -13,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers a codec provider for schema files. As the context class loader, it makes {@link CodecRegistry#load()} return
- * their messages to every subcommand, and to the client, proxy and mock broker that they start.
+ * Registers a codec provider for schema files. As the context class loader, it makes their messages available to
+ * {@link LoadedMessages}.
  */
 public final class SchemaClassLoader extends ClassLoader {
 

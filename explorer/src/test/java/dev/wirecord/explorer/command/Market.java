@@ -1,7 +1,5 @@
 package dev.wirecord.explorer.command;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.codec.MessageCodec;
@@ -12,20 +10,20 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import javax.tools.ToolProvider;
 
 /** A project with all Java types, which the real processor compiles once, outside the test class path. */
 public final class Market {
 
-    private static final Path DIRECTORY = compile();
+    private static final CompiledProject PROJECT = compile();
 
     /** The argument for {@code --class-path}. */
-    public static final String CLASSES = DIRECTORY.resolve("classes").toString();
+    public static final String CLASSES = PROJECT.classes().toString();
 
     /** The argument for {@code --schemas}. */
-    public static final String SCHEMAS = DIRECTORY.resolve("schemas").toString();
+    public static final String SCHEMAS = PROJECT.schemas().toString();
 
     private static final ClassLoader LOADER = loader();
 
@@ -34,21 +32,12 @@ public final class Market {
 
     private Market() {}
 
-    private static Path compile() {
+    private static CompiledProject compile() {
         try (InputStream text = Market.class.getResourceAsStream("Market.java.txt")) {
             Path directory = Files.createTempDirectory(
                     Files.createDirectories(Path.of("target").toAbsolutePath()), "market");
-            Path source = Files.write(directory.resolve("Market.java"), text.readAllBytes());
-            String[] arguments = {
-                "-processorpath",
-                System.getProperty("java.class.path"),
-                "-Awirecord.export=" + directory.resolve("schemas"),
-                "-d",
-                Files.createDirectory(directory.resolve("classes")).toString(),
-                source.toString()
-            };
-            assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments));
-            return directory;
+            return CompiledProject.compile(
+                    directory, "Market", new String(text.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

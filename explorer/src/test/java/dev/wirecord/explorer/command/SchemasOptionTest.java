@@ -26,11 +26,6 @@ class SchemasOptionTest {
     @TempDir
     private Path directory;
 
-    private static Run run(String option, String arguments) {
-        return Run.of(Stream.concat(Stream.of(arguments.split(" ")), Stream.of(option))
-                .toArray(String[]::new));
-    }
-
     private void copy(String message, String from, String to) throws IOException {
         String text = Files.readString(Path.of(Market.SCHEMAS, message + ".json"));
         assertContains(text, from);
@@ -56,14 +51,17 @@ class SchemasOptionTest {
                 "find holidays"
             })
     void schemaFilesGiveTheOutputOfClasses(String arguments) {
-        assertEquals(run("--class-path=" + Market.CLASSES, arguments).expect(0), run(SCHEMAS, arguments));
+        assertEquals(
+                Run.withOption("--class-path=" + Market.CLASSES, arguments).expect(0),
+                Run.withOption(SCHEMAS, arguments));
     }
 
     @Test
     void headerVersionsAreCheckedAndOtherwiseIgnored() throws IOException {
         copy("QuoteRequest", "9000", "9000, \"headerVersions\": {\"0+\": \"3\"}");
         assertEquals(
-                run(SCHEMAS, "schema Quote").expect(0), Run.of("schema", "Quote", "--schemas=" + directory, SCHEMAS));
+                Run.withOption(SCHEMAS, "schema Quote").expect(0),
+                Run.of("schema", "Quote", "--schemas=" + directory, SCHEMAS));
 
         copy("QuoteRequest", "9000", "9000, \"headerVersions\": {\"0+\": \"4\"}");
         assertContains(error(), "gives version 0 request header 4, but Wirecord writes header 2");
@@ -142,7 +140,8 @@ class SchemasOptionTest {
 
     @Test
     void sendAndProxyShowACustomApi() throws Exception {
-        String request = run(SCHEMAS, "encode Quote --template").expect(0).out();
+        String request =
+                Run.withOption(SCHEMAS, "encode Quote --template").expect(0).out();
         try (KafkaServer server =
                 KafkaServer.builder().registry(Market.REGISTRY).start()) {
             Market.serveQuotes(server);
@@ -169,8 +168,9 @@ class SchemasOptionTest {
     @Test
     void missingAndEmptyDirectoriesAreReported() {
         assertContains(error(), "no schema files");
-        assertContains(run("--schemas=missing", "apis").expect(2).err(), "missing: no such file or directory");
-        assertContains(run(SCHEMAS + "/Sale.json", "apis").expect(2).err(), "Sale.json: not a directory");
+        assertContains(
+                Run.withOption("--schemas=missing", "apis").expect(2).err(), "missing: no such file or directory");
+        assertContains(Run.withOption(SCHEMAS + "/Sale.json", "apis").expect(2).err(), "Sale.json: not a directory");
     }
 
     @Test
@@ -179,7 +179,10 @@ class SchemasOptionTest {
         assertContains(error("-cp", Market.CLASSES), "Sale in " + directory + " differs from Sale in the class path");
         assertContains(error(SCHEMAS), "differs from Sale in " + directory);
 
-        copy("QuoteRequest", "9000", "3");
-        assertContains(error(), "QuoteRequest in " + directory + " has API key 3, which MetadataRequest already uses");
+        Files.delete(directory.resolve("Sale.json"));
+        copy("QuoteRequest", "\"QuoteRequest\"", "\"OfferRequest\"");
+        assertContains(
+                error("-cp", Market.CLASSES),
+                "OfferRequest in " + directory + " has API key 9000, which QuoteRequest already uses");
     }
 }

@@ -11,6 +11,7 @@ import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.input.Recognizer;
 import dev.wirecord.explorer.input.detect.ValueTags;
 import dev.wirecord.explorer.input.detect.VersionPrefix;
+import dev.wirecord.explorer.names.MessageArguments;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
 import dev.wirecord.io.BigEndian;
@@ -196,7 +197,8 @@ public final class MessageOptions {
     private Recognition response(CodecRegistry registry, Explainer explainer, byte[] bytes) {
         MessageNames names = new MessageNames(registry);
         Api found = names.api(api);
-        int number = VersionNames.version(names.message(found.name(), MessageType.RESPONSE), version);
+        int number =
+                VersionNames.version(names.message(MessageArguments.ofApi(names, api), MessageType.RESPONSE), version);
         MessageTree tree = explainer.response(ByteBuffer.wrap(bytes), found.apiKey(), number);
         String name = "a response frame of " + found.name() + " v" + number;
         if (tree.isSound()) {

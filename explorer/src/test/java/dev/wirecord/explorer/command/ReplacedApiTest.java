@@ -1,0 +1,198 @@
+package dev.wirecord.explorer.command;
+
+import static dev.wirecord.explorer.command.Shop.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.wirecord.net.MockBroker;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests custom messages that have Kafka's API keys, but other field names. */
+class ReplacedApiTest {
+
+    private static final String SOURCE = """
+            package demo;
+            import dev.wirecord.annotation.*;
+            import java.util.List;
+            public class Apis {
+                @KafkaMessage(apiKey = 44, type = MessageType.REQUEST, versions = "0-1", flexible = "1+")
+                public record IncrementalAlterConfigsRequest(List<Target> targets, boolean dryRun) {}
+                @KafkaStruct public record Target(byte kind, String id, List<Setting> settings) {}
+                @KafkaStruct public record Setting(String setting, byte operation, String text) {}
+
+                @KafkaMessage(apiKey = 3, type = MessageType.RESPONSE, versions = "0")
+                public record MetadataResponse(List<Node> nodes, int topicCount) {}
+                @KafkaStruct public record Node(int id, String hostName, int portNumber) {}
+
+                @KafkaMessage(apiKey = 4, type = MessageType.REQUEST, versions = "0")
+                public record LeaderAndIsrRequest(int revived) {}
+                @KafkaMessage(apiKey = 12, type = MessageType.REQUEST, versions = "0")
+                public record PulseRequest(int node) {}
+                @KafkaMessage(apiKey = 18, type = MessageType.REQUEST, versions = "0")
+                public record ApiVersionsRequest() {}
+
+                @KafkaMessage(apiKey = 2000, type = MessageType.REQUEST, versions = "0")
+                public record PingRequest(int number) {}
+                @KafkaMessage(apiKey = 2000, type = MessageType.RESPONSE, versions = "0")
+                public record PingResponse(int number) {}
+            }
+            """;
+
+    private static final String CONFIG = "ssl.key.password";
+    private static final String PASSWORD = "made-up";
+
+    private static CompiledProject project;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void compile(@TempDir Path output) throws IOException {
+        project = CompiledProject.compile(output, "Apis", SOURCE);
+    }
+
+    private static Run run(String option, String arguments) {
+        return Run.withOption(project.option(option), arguments);
+    }
+
+    private static void assertMasked(String text) {
+        assertContains(text, CONFIG);
+        assertFalse(text.contains(PASSWORD), text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--class-path", "--schemas"})
+    void oneLineReportsTheReplacedMessages(String option) {
+        assertEquals(
+                "Your messages replace Kafka's MetadataResponse, LeaderAndIsrRequest, Heartbeat, ApiVersionsRequest and 1 more (except in proxy, mock, captures and recordings).\n",
+                run(option, "apis").expect(0).err());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--class-path", "--schemas"})
+    void anApiOfTheSameNameKeepsKafkasOtherMessage(String option) {
+        assertContains(run(option, "schema Metadata").expect(0).out(), "AllowAutoTopicCreation", "PortNumber");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--class-path", "--schemas"})
+    void anApiOfAnotherNameReplacesBothMessages(String option) {
+        assertContains(
+                run(option, "explain 0000000e000c000000000001000000000007")
+                        .expect(0)
+                        .out(),
+                "PulseRequest");
+        assertContains(run(option, "smallest 12 --response").expect(2).err(), "Pulse has no response");
+        assertContains(run(option, "schema HeartbeatResponse").expect(2).err(), "unknown API or message");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--class-path", "--schemas"})
+    void sendAddsNoClientSoftwareToARequestWithoutThoseFields(String option) {
+        try (MockBroker broker = MockBroker.builder().start()) {
+            assertContains(
+                    run(option, "send " + broker.address() + " 18").expect(0).err(), "ApiVersionsResponse v0");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--class-path", "--schemas"})
+    void proxyMockAndRecordingKeepKafkasMessages(String option) throws Exception {
+        String messages = project.option(option);
+        Path recording = directory.resolve("recording");
+        String request = "{'dryRun':true,'targets':[{'kind':4,'id':'1','settings':[{'setting':'%s','text':'%s'}]}]}"
+                .formatted(CONFIG, PASSWORD)
+                .replace('\'', '"');
+        try (RunningCommand mock = RunningCommand.start("mock", "--port=0", "--log-requests", "--trees", messages)) {
+            String broker = mock.await("start at (\\S+)\\. ");
+            try (RunningCommand proxy =
+                    RunningCommand.start("proxy", broker, "--port=0", "--trees", "--record=" + recording, messages)) {
+                String address = proxy.await("start at (\\S+) reach");
+                Run.of("send", address, "IncrementalAlterConfigs", request, messages);
+                Run metadata =
+                        Run.of("send", address, "Metadata", "--json", messages).expect(0);
+
+                int port = metadata.json().requiredAt("/nodes/0/portNumber").asInt();
+                assertFalse(broker.endsWith(":" + port), "clients would bypass the proxy");
+                assertMasked(mock.await("(?s)\\A(.*validateOnly.*)"));
+                assertMasked(proxy.await("(?s)\\A(.*validateOnly.*)"));
+            }
+        }
+        assertMasked(Run.of("explain", "-f", recording.toString(), "--trees", messages)
+                .out());
+        assertMasked(Files.readString(recording, StandardCharsets.ISO_8859_1));
+        try (RunningCommand mock = RunningCommand.start("mock", "--port=0", "--load=" + recording, messages)) {
+            mock.await("(start at)");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--class-path", "--schemas"})
+    void capturesKeepKafkasMessages(String option) {
+        var resource = new IncrementalAlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType((byte) 4)
+                .setResourceName("1");
+        resource.configs()
+                .add(new IncrementalAlterConfigsRequestData.AlterableConfig()
+                        .setName(CONFIG)
+                        .setValue(PASSWORD));
+        var request = new IncrementalAlterConfigsRequestData();
+        request.resources().add(resource);
+        TestCapture capture = new TestCapture();
+        capture.connect("admin", 1).call(1, 2, 1, request, new IncrementalAlterConfigsResponseData());
+
+        assertMasked(capture.explain("--trees", project.option(option)).out());
+    }
+
+    @Test
+    void classesCanBeCombinedWithTheirSchemaFiles() {
+        assertEquals(
+                run("--schemas", "apis").expect(0),
+                Run.of("apis", project.option("--schemas"), project.option("--class-path")));
+    }
+
+    @Test
+    void aSchemaFileThatEqualsKafkasReplacesNothing() throws IOException {
+        try (var schema = getClass().getResourceAsStream("/common/message/HeartbeatRequest.json")) {
+            Files.copy(schema, directory.resolve("HeartbeatRequest.json"));
+        }
+
+        assertEquals(Run.of("apis"), Run.of("apis", "--schemas=" + directory));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "other, demo.Apis$ApiVersionsRequest and other.Apis$ApiVersionsRequest both have API key 18; load only one",
+        "demo, two codecs for the record demo.Apis$ApiVersionsRequest; load only one"
+    })
+    void customMessagesDoNotReplaceEachOther(String packageName, String error) throws IOException {
+        CompiledProject other = CompiledProject.compile(directory, "Apis", """
+                package %s;
+                import dev.wirecord.annotation.*;
+                public class Apis {
+                    @KafkaMessage(apiKey = 18, type = MessageType.REQUEST, versions = "0")
+                    public record ApiVersionsRequest() {}
+                    // Gives the provider another default name.
+                    @KafkaEvent public record Added(int id) {}
+                }
+                """.formatted(packageName));
+
+        assertContains(
+                Run.of("apis", "-cp", project.classes() + File.pathSeparator + other.classes())
+                        .expect(2)
+                        .err(),
+                error);
+    }
+}
