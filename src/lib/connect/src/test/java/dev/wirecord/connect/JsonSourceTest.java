@@ -10,6 +10,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
@@ -94,11 +95,23 @@ class JsonSourceTest {
     @KafkaEvent(adapters = AsJson.class)
     record Item(Sku sku, Origin origin, OpenEnum<DayOfWeek> day, Long count, Map<String, Object> extra) {}
 
+    @KafkaEvent(byName = true)
+    @SuppressWarnings("wirecord") // There is no wire lock.
+    record Shape(
+            Object any,
+            List<Object> list,
+            JsonNode node,
+            List<JsonNode> nodes,
+            Map<String, JsonNode> named,
+            List<Integer> sizes) {}
+
     private static final String REFUND = "'id':'17','amount':19.99,'at':'2026-01-31T09:30:00Z'";
 
     static Stream<Arguments> accepted() {
         return Stream.of(
                 arguments(Wrapped.class, "{'kind':'GIFT_WRAPPED','gift':true}"),
+                arguments(Shape.class, "{'any':[[1,2],[3]],'list':[[[0.5,1.5]]],'node':[[{'a':[['b']]}]]}"),
+                arguments(Shape.class, "{'nodes':[['a'],['b']],'named':{'a':[[true],[false]],'b':[[null]]}}"),
                 arguments(Parcel.class, "{'kind':'GIFT_WRAPPED','gift':true}"),
                 arguments(Labels.class, "{'texts':{'color':'red','size':'L'},'places':{'7':{'city':'Oslo'}}}"),
                 arguments(Labels.class, "{'texts':{'key':'a','value':'b'},'places':{}}"),
@@ -128,6 +141,7 @@ class JsonSourceTest {
                 arguments(Wrapped.class, "{'kind':'RETURNED','gift':true}"),
                 arguments(Labels.class, "{'texts':{'color':{'name':'red'}},'places':{}}"),
                 arguments(Labels.class, "{'texts':{},'places':{},'notes':'x'}"),
+                arguments(Shape.class, "{'sizes':[[1,2]]}"),
                 arguments(Payment.class, "{'id':'17'}"),
                 arguments(Payment.class, "{'type':'Cash','id':'17','token':'t'}"),
                 arguments(Payment.class, "{'type':'Card','id':'17','token':'t','amount':1}"),
