@@ -107,6 +107,11 @@ final class Topology {
                 && !Fields.string(exchange.request(), "RackId").isEmpty()) {
             return;
         }
+        // Only the coordinators of groups are tracked, and a request to another coordinator can name a group too.
+        if (role == Role.COORDINATOR
+                && !Role.isGroupCoordinatorApi(exchange.details().apiKey())) {
+            return;
+        }
         for (Result result : Results.of(exchange, topicNames)) {
             Resource resource = result.resource();
             Endpoint owner = owners.get(

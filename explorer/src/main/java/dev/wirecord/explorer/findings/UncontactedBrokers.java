@@ -116,7 +116,7 @@ final class UncontactedBrokers {
 
     private static Finding finding(Endpoint broker, Tally lookups) {
         String roles = Role.describe(lookups);
-        String message = "Broker not contacted: " + lookups.who() + " never connected to "
+        String message = "Broker not contacted: no request was seen from " + lookups.who() + " to "
                 + broker.name().text() + ", which "
                 + Phrases.count(lookups.count(), "response") + " advertised"
                 + (roles.isEmpty() ? "." : " as " + roles + ".");

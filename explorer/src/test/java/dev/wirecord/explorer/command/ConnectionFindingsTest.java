@@ -10,20 +10,33 @@ import static dev.wirecord.explorer.command.TestMessages.produce;
 import static dev.wirecord.explorer.command.TestMessages.produced;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.wirecord.explorer.command.TestCapture.Connection;
 import java.net.InetSocketAddress;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Findings about brokers that a client cannot use, and the healthy traffic that resembles them. */
@@ -111,6 +124,69 @@ class ConnectionFindingsTest {
                         .assertFirst("BROKER_NOT_CONTACTED", "kafka-2:9092 (node 2)", "resolve")
                         .kinds()
                         .size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shortRunsAreARetryLoopOnlyIfTheyReachNoLeader(boolean produces) {
+        for (int millis = 1_000; millis <= 3_000; millis += 1_000) {
+            Connection run = capture.connect("kcat", 2)
+                    .call(millis, millis + 1, 0, new ApiVersionsRequestData(), new ApiVersionsResponseData())
+                    .call(millis + 10, millis + 11, 12, lookup(), leaders("192.0.2.2", "192.0.2.3", "192.0.2.4"));
+            if (produces) {
+                run.call(millis + 20, millis + 21, 9, produce(), produced(0, Errors.NONE));
+            }
+            run.send(millis + 30, true, TestCapture.FIN);
+        }
+        if (produces) {
+            capture.findings().assertNone();
+        } else {
+            capture.findings()
+                    .assertFirst(
+                            "BROKER_NOT_CONTACTED",
+                            "Broker not contacted: no request was seen from \"kcat\" at 192.0.2.1 to 192.0.2.3:9092 (node 2)");
+        }
+    }
+
+    static Stream<Arguments> requestsThatNameAGroup() {
+        byte group = ConfigResource.Type.GROUP.id();
+        return Stream.of(
+                arguments(
+                        new DescribeConfigsRequestData()
+                                .setResources(List.of(new DescribeConfigsRequestData.DescribeConfigsResource()
+                                        .setResourceType(group)
+                                        .setResourceName("billing"))),
+                        new DescribeConfigsResponseData()
+                                .setResults(List.of(new DescribeConfigsResponseData.DescribeConfigsResult()
+                                        .setResourceType(group)
+                                        .setResourceName("billing")))),
+                arguments(new ShareAcknowledgeRequestData().setGroupId("billing"), new ShareAcknowledgeResponseData()),
+                arguments(
+                        new AddOffsetsToTxnRequestData()
+                                .setTransactionalId("tx")
+                                .setGroupId("billing"),
+                        new AddOffsetsToTxnResponseData()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("requestsThatNameAGroup")
+    void aRequestThatNamesAGroupNeedNotGoToItsCoordinator(ApiMessage request, ApiMessage response) {
+        Connection leader = start("shop", 2)
+                .call(10, 11, 12, lookup(), leaders("kafka-1", "kafka-2"))
+                .call(
+                        20,
+                        21,
+                        3,
+                        new FindCoordinatorRequestData().setKey("billing"),
+                        new FindCoordinatorResponseData()
+                                .setNodeId(2)
+                                .setHost("kafka-2")
+                                .setPort(9092))
+                .call(30, 31, 1, request, response)
+                .call(40, 41, 9, produce(), produced(0, Errors.NONE));
+        start("shop", 3).call(50, 51, 0, heartbeat("billing", "m", 1), new HeartbeatResponseData());
+        repeatLookup(leader, lookup(), "kafka-1", "kafka-2");
+        capture.findings().assertNone();
     }
 
     @Test

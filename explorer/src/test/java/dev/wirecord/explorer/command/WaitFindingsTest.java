@@ -10,16 +10,33 @@ import static dev.wirecord.explorer.command.TestMessages.produced;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.Conversation;
+import dev.wirecord.conversation.Exchange;
+import dev.wirecord.conversation.RecordingWriter;
+import dev.wirecord.conversation.Redactor;
 import dev.wirecord.explorer.command.TestCapture.Connection;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.RequestHeaderData;
+import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.Test;
 
 /** Findings about requests that wait, and the delays that are part of the protocol. */
 class WaitFindingsTest {
+
+    /** A flexible version of Fetch, Metadata and Produce. */
+    private static final short RECORDED_VERSION = 12;
 
     private final TestCapture capture = new TestCapture();
     private final Connection shop = capture.connect("shop", 2);
@@ -61,6 +78,58 @@ class WaitFindingsTest {
         capture.findings().assertNone();
         shop.call(6_000, 13_000, 4, fetch(-1).setMaxWaitMs(5_000), new FetchResponseData());
         capture.findings().assertFirst("SLOW_RESPONSE", "1 Fetch request", "7.0 s");
+    }
+
+    @Test
+    void aShutdownMayAbandonARequestThatIsQueuedBehindAFetch() throws IOException {
+        recordThreeShutdowns(50, lookup()).assertNone();
+    }
+
+    @Test
+    void anAbandonedRequestCountsIfItWasNotQueuedOrHasRecords() throws IOException {
+        recordThreeShutdowns(505, lookup()).assertFirst("NO_RESPONSE", "3 Metadata requests");
+        recordThreeShutdowns(50, produce()).assertFirst("NO_RESPONSE", "3 Produce requests");
+    }
+
+    /** Records connections whose Fetch gets its response after 505 ms, and whose next request gets none. */
+    private static Findings recordThreeShutdowns(int sentAfterMillis, ApiMessage abandoned) throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (RecordingWriter recording = new RecordingWriter(file, new Redactor(CodecRegistry.load()))) {
+            for (int run = 0; run < 3; run++) {
+                long start = run * 60_000L;
+                AtomicLong millis = new AtomicLong(start);
+                Conversation connection = new Conversation(
+                        "192.0.2.1:" + (40_000 + run),
+                        () -> "192.0.2.2:9092",
+                        () -> Instant.ofEpochMilli(millis.get()));
+                Exchange fetch = connection.request(requestFrame(1, fetch(-1).setMaxWaitMs(500)));
+                millis.set(start + sentAfterMillis);
+                Exchange next = connection.request(requestFrame(2, abandoned));
+                millis.set(start + 505);
+                connection.answer(
+                        fetch, frame(new ResponseHeaderData().setCorrelationId(1), 1, new FetchResponseData()));
+                recording.write(fetch);
+                recording.write(next);
+            }
+        }
+        return new Findings(file.toByteArray());
+    }
+
+    private static ByteBuffer requestFrame(int correlationId, ApiMessage request) {
+        RequestHeaderData header = new RequestHeaderData()
+                .setRequestApiKey(request.apiKey())
+                .setRequestApiVersion(RECORDED_VERSION)
+                .setCorrelationId(correlationId)
+                .setClientId("shop");
+        return frame(header, 2, request);
+    }
+
+    private static ByteBuffer frame(ApiMessage header, int headerVersion, ApiMessage body) {
+        ByteBuffer message = RequestUtils.serialize(header, (short) headerVersion, body, RECORDED_VERSION);
+        return ByteBuffer.allocate(Integer.BYTES + message.remaining())
+                .putInt(message.remaining())
+                .put(message)
+                .flip();
     }
 
     @Test
