@@ -150,6 +150,30 @@ class ConsumerHeartbeatsAgreeTest {
         });
     }
 
+    @Test
+    void aFullHeartbeatWithOnlyARegexGetsTheAssignmentAgain() throws Exception {
+        clusters.see(servers -> {
+            VersionedCalls calls = new VersionedCalls(servers);
+            calls.topic("full-regex");
+            IntFunction<ConsumerGroupHeartbeatRequestBuilder> full = epoch -> joining("full-regex", "me")
+                    .memberEpoch(epoch)
+                    .subscribedTopicNames(null)
+                    .subscribedTopicRegex("full-rege.");
+            int epoch = beatUntil(calls, beat(calls, full.apply(0)), last -> !hasNothing(last), full)
+                    .memberEpoch();
+            List<Object> seen = new ArrayList<>();
+            for (ConsumerGroupHeartbeatRequestBuilder request : List.of(
+                    full.apply(epoch),
+                    full.apply(epoch).subscribedTopicRegex(null),
+                    full.apply(epoch).rebalanceTimeoutMs(-1),
+                    full.apply(epoch).topicPartitions(null))) {
+                ConsumerGroupHeartbeatResponse response = beat(calls, request);
+                seen.add("error " + response.errorCode() + ", has partitions: " + !hasNothing(response));
+            }
+            return seen;
+        });
+    }
+
     private static boolean hasNothing(ConsumerGroupHeartbeatResponse response) {
         return response.assignment() == null
                 || response.assignment().topicPartitions().isEmpty();
