@@ -23,6 +23,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
@@ -68,9 +70,17 @@ class ShareSessionsAgreeTest {
         }
 
         void produce() throws Exception {
-            ProduceRequest request = MockRequests.produce(name, new RecordBatchBuilder(), "value")
-                    .timeoutMs(20_000)
-                    .build();
+            produce(1);
+        }
+
+        /** Writes one batch. */
+        void produce(int records) throws Exception {
+            RecordBatchBuilder batch = new RecordBatchBuilder();
+            for (int i = 1; i < records; i++) {
+                batch.append(System.currentTimeMillis(), null, new byte[1]);
+            }
+            ProduceRequest request =
+                    MockRequests.produce(name, batch, "value").timeoutMs(20_000).build();
             try (RawClient client = new RawClient(address)) {
                 Await.until(
                         "a leader",
@@ -206,6 +216,28 @@ class ShareSessionsAgreeTest {
             seen.add(first.acknowledge(CLOSE, batch(0, 0, ACCEPT)));
 
             seen.add(fixture.recreate().acquireAsOther());
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aReleasedRecordThatIsDeletedDoesNotBlockLaterOnes(int version) throws Exception {
+        compare("truncated", version, (fixture, first, seen) -> {
+            fixture.produce();
+            seen.add(first.acquire());
+            seen.add(first.acknowledge(first.next(), batch(0, 0, RELEASE)));
+            fixture.admin()
+                    .deleteRecords(Map.of(new TopicPartition(fixture.name(), 0), RecordsToDelete.beforeOffset(2)))
+                    .all()
+                    .get();
+            // These are more records than the default limit of 2,000 record locks.
+            for (int offset = 2; offset < 3_000; offset += 1_000) {
+                fixture.produce(1_000);
+                seen.add(first.acquire());
+                seen.add(first.acknowledge(first.next(), batch(offset, offset + 999, ACCEPT)));
+            }
+            // The member held this record when it was deleted.
+            seen.add(first.acknowledge(first.next(), batch(1, 1, ACCEPT)));
         });
     }
 

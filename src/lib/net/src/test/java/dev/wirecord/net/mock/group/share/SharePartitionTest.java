@@ -90,6 +90,22 @@ class SharePartitionTest {
     }
 
     @Test
+    void aDeletedRecordStaysAcquiredUntilItsLockExpires() throws Exception {
+        partition.acquire("one", 10, 14, MANY);
+        partition.acknowledge("one", List.of(new Acknowledgement(11, 14, List.of(ACCEPT))));
+        partition.forget(11);
+        assertEquals(
+                new SharedRecord(10, 1, DeliveryState.ACQUIRED),
+                partition.records().get(0));
+
+        timer.pass(SETTINGS.recordLock());
+        partition.forget(11);
+
+        assertEquals(15, partition.start());
+        assertEquals(List.of(new Acquired(15, 19, 1)), partition.acquire("two", 11, 20, MANY));
+    }
+
+    @Test
     void testsSeeWhatBecameOfRecords() {
         partition.skip(10, 10);
         partition.acquire("one", 10, 14, MANY);
