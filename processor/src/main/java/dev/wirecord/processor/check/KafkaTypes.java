@@ -35,8 +35,7 @@ final class KafkaTypes {
 
     /** Whether the field is a string or bytes, alone and not in an array. */
     static boolean isStringOrBytes(FieldDeclaration field) {
-        ScalarType scalar = scalar(field);
-        return !isArray(field) && (scalar == ScalarType.STRING || scalar == ScalarType.BYTES);
+        return field.type().isStringOrBytes(field.wireType().value());
     }
 
     /** Whether Kafka has a null for the field's type. */

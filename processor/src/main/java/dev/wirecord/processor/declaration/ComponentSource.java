@@ -41,6 +41,10 @@ public final class ComponentSource {
         AnnotationReader.of(field.anchor().element(), KafkaField.class)
                 .values()
                 .forEach((attribute, value) -> attributes.put(attribute, literal(value)));
+        if (!field.flexible().written()) {
+            // A discarded range can become an error when the advice changes the field's versions.
+            attributes.remove("flexible");
+        }
         String type = TypeNames.simple(field.declared().type().name()).strip();
         return new ComponentSource(attributes, type, field.component().replaceFirst(".*\\.", ""));
     }
