@@ -1,6 +1,9 @@
 package dev.wirecord.schema;
 
-/** The kinds of message in Kafka's schemas. */
+/**
+ * The kinds of message in Kafka's schemas, as codecs and schemas return them. Annotations use a different enum, {@code
+ * dev.wirecord.annotation.MessageType}, whose constants never equal these.
+ */
 public enum MessageType {
     /** A message from a client. */
     REQUEST("request"),
