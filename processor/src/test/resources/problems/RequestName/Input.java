@@ -15,4 +15,8 @@ class Input {
 
     @KafkaMessage(apiKey = 902, type = MessageType.REQUEST, versions = "0-4", name = "ListRequest")
     record NamedOtherwise(int timeoutMs) {}
+
+    @KafkaMessage(apiKey = 902, type = MessageType.REQUEST, versions = "0-4")
+ // ^ [RequestName] The name of a request must end in Request, but was "ListResponse". Write `type = MessageType.RESPONSE`, or rename the record.
+    record ListResponse(int count) {}
 }

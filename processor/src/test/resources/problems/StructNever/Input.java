@@ -15,4 +15,10 @@ class Input {
             @KafkaField(versions = "0-3") Inner other) {}
 
     record Inner(int id) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-5", flexible = "0+")
+    record Stock(@KafkaField(tagged = "none") Shelf shelf) {}
+    //                                ^ [StructNever] shelf is never encoded, because it has `tagged = "none"`, and a field without `versions` exists only in the versions of `tagged`. Remove `tagged`. If Input.Stock was released without the field, also use `versions` to start the field in a new version.
+
+    record Shelf(int id) {}
 }

@@ -36,4 +36,19 @@ class Input {
     //                                                ^ [VersionsUnreadable] "0,1,2" is not a valid version range. Write "0-2".
     //                                                                    ^ [VersionsUnreadable] "2,1" is not a valid version range. Write "1+" or "none".
     record Listed(int id) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-5", flexible = "0+")
+    record Gaps(
+            @KafkaField(versions = "0-1,3+") int returning,
+            //                     ^ [VersionsUnreadable] "0-1,3+" is not a valid version range. Write a single range without gaps. If the field is removed in one version and returns in a later one, declare a separate field for each range.
+            @KafkaField(versions = "4, 0..2") int unordered,
+            //                     ^ [VersionsUnreadable] "4, 0..2" is not a valid version range. Write a single range without gaps. If the field is removed in one version and returns in a later one, declare a separate field for each range.
+            @KafkaField(versions = "0 2") int spaced,
+            //                     ^ [VersionsUnreadable] "0 2" is not a valid version range. Write a single range without gaps. If the field is removed in one version and returns in a later one, declare a separate field for each range.
+            @KafkaField(nullable = "0 and 2+") String note,
+            //                     ^ [VersionsUnreadable] "0 and 2+" is not a valid version range. Write a single range without gaps.
+            @KafkaField(versions = "0-1,2+") int adjacent,
+            //                     ^ [VersionsUnreadable] "0-1,2+" is not a valid version range. Write "0+".
+            @KafkaField(versions = "0-3,1,4") int overlapping) {}
+            //                     ^ [VersionsUnreadable] "0-3,1,4" is not a valid version range. Write "0-4".
 }

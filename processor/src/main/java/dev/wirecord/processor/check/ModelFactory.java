@@ -13,7 +13,6 @@ import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.model.Carrier;
-import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.ClassAccess.JsonNames;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.MessageModel;
@@ -211,10 +210,9 @@ public final class ModelFactory {
         if (owner.retired().contains(field)) {
             return SourceFacts.OF_RETIRED;
         }
-        String name = field.name().value();
-        String member = Character.toLowerCase(name.charAt(0)) + name.substring(1);
+        String member = field.jsonName();
         boolean hasOwnName = !owner.synthetic() && !field.component().equals(member);
-        JsonNames json = owner.access() instanceof ClassAccess access ? access.json() : JsonNames.NONE;
+        JsonNames json = owner.jsonNames();
         boolean hasTypeIds = !json.typeIds().isEmpty()
                 && field.component().equals(owner.components().get(0).component());
         WrapperComponents wrappers = WrapperComponents.of(field.type().conversion());

@@ -4,6 +4,7 @@ import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,13 @@ final class Structs {
         Set<StructDeclaration> structs = new LinkedHashSet<>();
         collect(outermost, structs);
         return new ArrayList<>(structs);
+    }
+
+    /** Returns the fields of a record with the retired ones first, so that a reused name or tag is reported at the new field. */
+    static List<FieldDeclaration> retiredFirst(StructDeclaration struct) {
+        return struct.fields().stream()
+                .sorted(Comparator.comparing(field -> !struct.retired().contains(field)))
+                .toList();
     }
 
     private static void collect(StructDeclaration struct, Set<StructDeclaration> into) {

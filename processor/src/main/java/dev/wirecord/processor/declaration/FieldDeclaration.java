@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param struct the record that is its type or its element type, or null
  * @param name the name in Kafka's schemas
  * @param versions the versions in which it exists
- * @param flexible the override of the flexible versions, null where none was written
+ * @param flexible the override of the flexible versions, null where none was written or a redundant one was discarded
  * @param tagged the versions in which it is tagged, null where none were written
  * @param tag the tag, -1 where none was written
  * @param nullable the versions in which it may be null
@@ -60,6 +60,12 @@ public record FieldDeclaration(
     /** Returns the field with the Java type and the default that it is declared with. */
     public FieldDeclaration declared() {
         return required == null ? this : required;
+    }
+
+    /** Returns the field's name in JSON, which is its schema name with a lowercase first letter. */
+    public String jsonName() {
+        String text = name.value();
+        return text.isEmpty() ? text : Character.toLowerCase(text.charAt(0)) + text.substring(1);
     }
 
     /** Returns whether the field is tagged in all of its versions. */

@@ -6,6 +6,7 @@ import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.ClassAccess;
+import dev.wirecord.processor.model.ClassAccess.JsonNames;
 import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.processor.model.StructAccess;
 import java.util.HashMap;
@@ -66,6 +67,11 @@ public record StructDeclaration(
                     .forEach(property -> byName.putIfAbsent(property.name(), property));
         }
         return byName;
+    }
+
+    /** Returns the Jackson names that the schema records, which only a class has. */
+    public JsonNames jsonNames() {
+        return access instanceof ClassAccess members ? members.json() : JsonNames.NONE;
     }
 
     /** Returns whether the names of the fields decide their order, so that the user cannot move a field. */

@@ -15,6 +15,7 @@ import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A draft version can change until it is stable, with a note for the programs that were built with it. */
@@ -51,6 +52,23 @@ class DraftVersionTest extends LockFixture {
         Files.delete(lock());
         assertCompiles(clean(), request(STABLE), response("int"));
         assertEquals(Files.readString(lock()), incremental);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PayRequest  | REQUEST, apiKey = 7  | 0-1 | exclude its version on every server with `KafkaServerBuilder.versions`
+            PayResponse | RESPONSE, apiKey = 7 | 0-1 | negotiate a draft like any other version
+            PayRequest  | REQUEST, apiKey = 7  | 1   | upgrade clients and servers together
+            Payment     | DATA                 | 0-1 | discard the values that were stored in it
+            """)
+    void adviceDependsOnWhetherPeersNegotiateTheDraft(String name, String type, String versions, String advice)
+            throws IOException {
+        String attributes = type + ", versions = \"" + versions + "\", latestVersionUnstable = true";
+        assertCompiles(clean(), declare("shop." + name, attributes, fields("int")));
+
+        String log = clean().compile(declare("shop." + name, attributes, fields("long")));
+
+        assertTrue(log.contains("[LockDraftChanged]") && log.contains(advice), log);
     }
 
     @Test

@@ -1,10 +1,13 @@
 package dev.wirecord.processor.lock;
 
+import static dev.wirecord.processor.fixture.Sources.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.List;
 import javax.tools.JavaFileObject;
@@ -84,13 +87,40 @@ class RetiredFieldsTest extends OrderFixture {
             value = {"tag = 2, name = \"NewTip\" | tag = 1", "tag = 2 | tag = 1, name = \"OldTip\""})
     void newFieldCanReuseTheComponentName(String live, String retired) throws Exception {
         retireTip();
-        assertRejected("another `name`", clean(), retiring(DISCOUNT + ", @(tag = 2) long tip", TIP));
+        assertRejected("[MemberNameTaken]", clean(), retiring(DISCOUNT + ", @(tag = 2) long tip", TIP));
         String[] notes = retired.contains("OldTip")
                 ? new String[] {TAG_DROPPED, "[LockRenamed] Field Tip is now OldTip"}
                 : new String[] {TAG_DROPPED};
         assertEquals(
                 "Order[discount=50, tip=0]",
                 readStored(retiring(DISCOUNT + ", @(" + live + ") long tip", "@(" + retired + ") int tip"), notes));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            @KafkaField(name = "Quantity") public Long qty                            | true
+            @KafkaField(name = "Quantity") @JsonProperty("qty") public Long quantity  | true
+            @KafkaField(name = "Quantity") public Long quantity                       | false
+            """)
+    void javaOrJacksonNameOfARetiredFieldGetsANote(String field, boolean isNoted) throws IOException {
+        Files.delete(lock());
+
+        String log = clean("-Werror")
+                .compile(
+                        source(
+                                "com.fasterxml.jackson.annotation.JsonProperty",
+                                "public @interface JsonProperty { String value(); }"),
+                        source("shop.Stock", """
+                import com.fasterxml.jackson.annotation.JsonProperty;
+
+                @KafkaEvent(byName = true) public class Stock {
+                    %s;
+                    @KafkaRetired record Retired(Integer qty) {}
+                }
+                """.formatted(field)));
+
+        assertEquals(isNoted, log.contains("[RetiredNameReused] \"qty\""), log);
+        assertFalse(log.contains("error"), log);
     }
 
     @Test

@@ -54,7 +54,7 @@ class SchemaAdviceTest extends OrderFixture {
                 line.formatted(", {'name': 'Tip', 'type': 'int8', 'versions': '0+', 'tag': 0, 'taggedVersions': '0+'}"),
                 line.formatted(""));
 
-        assertTrue(error.contains("The locked versions still need tip."), error);
+        assertTrue(error.contains("Restore it. The locked versions still need tip."), error);
     }
 
     /** Returns the error of an edit, which must name the schema file and have no Java in it. */

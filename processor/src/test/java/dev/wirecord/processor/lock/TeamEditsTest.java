@@ -104,9 +104,11 @@ class TeamEditsTest extends LockFixture {
         assertCompiles(clean(), order("String id, int last", retired));
         String released = lockText();
 
-        assertCompiles(
-                clean(), order("String id, int last, @KafkaField(tag = 0, name = \"CodeText\") String code", retired));
+        String log = clean("-Werror")
+                .compile(order("String id, int last, @KafkaField(tag = 0, name = \"CodeText\") String code", retired));
 
+        assertTrue(log.contains("Note: [RetiredNameReused]"), log);
+        assertFalse(log.contains("[Lock") || log.contains("error"), log);
         assertEquals(released, lockText().replaceFirst(" {2}CodeText .*\n", ""));
     }
 

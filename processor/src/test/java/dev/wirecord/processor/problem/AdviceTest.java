@@ -45,6 +45,8 @@ class AdviceTest {
             versions = "0", flexible = "0+" | byte a, @KafkaField(tag = 0) {Records>ByteBuffer} b | 0700
             versions = "0-2", flexible = "1+" | byte a, @KafkaField(versions = "0+", tagged = "1+", tag = 0, {nullable = "2+">nullable = "1+"}) @Nullable String b | 070000
             versions = "0" | byte a, @KafkaField(nullable = "0+") {Part b>Bill.@Nullable Part b} | 07ff
+            versions = "0" | @KafkaField({tagged = "none">}) byte a | 07
+            versions = "0-3" | @KafkaField(versions = {"0-1,2+">"0+"}) byte a | 07
             versions = "0" | @KafkaField({nullable = "0+">}) byte a | 07
             """)
     void preservesReleasedBytes(String attributes, String components, String hex) {
@@ -135,6 +137,15 @@ class AdviceTest {
                 advice.endsWith("restore it and keep it in the schema. "
                         + "Write `\"tag\": 0` only if neither tag was ever released."),
                 advice);
+    }
+
+    @Test
+    void aResponseSchemaWithTheTypeOfItsRequestIsAdvisedTheType(@TempDir Path folder) {
+        String advice = messages(new RuleCase("", List.of(), List.of("""
+                {"type": "request", "apiKey": 1100, "name": "BillResponse", "listeners": ["broker"],
+                 "validVersions": "0", "flexibleVersions": "none", "fields": []}
+                """)).compile(folder));
+        assertTrue(advice.contains("Write `\"type\": \"response\"`."), advice);
     }
 
     private static <T> void assertRoundTrip(MessageCodec<T> codec, String hex) {
