@@ -3,6 +3,7 @@ package dev.wirecord.explorer.command;
 import static dev.wirecord.explorer.command.Shop.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.Page;
@@ -10,7 +11,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,14 +82,33 @@ class CustomApiPagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Search", "Index", "Explain"})
-    void noApiPageDiffersFromAFixedPageOnlyInCase(String name) throws IOException {
+    void anApiPageDoesNotOverwriteAFixedPage(String name) throws IOException {
+        String fixed = name.toLowerCase(Locale.ROOT);
+        Path file = Files.createFile(pages.resolve(fixed + ".html"));
+        if (!Files.exists(pages.resolve(name + ".html"))) {
+            // Gives both names one file, as on macOS and Windows.
+            Files.createLink(pages.resolve(name + ".html"), file);
+        }
         schema(name + "Request", 1001, "request", "0-1", COUNT);
         schema(name + "Response", 1001, "response", "0-1", COUNT);
         writeSite();
 
-        assertFalse(List.of(pages.toFile().list()).contains(name + ".html"));
+        assertContains(page(fixed), "</html>");
+        assertNotEquals(page(name + "-v1"), page(fixed));
         assertContains(page("index"), "href=\"" + name + "-v1.html\"");
         assertContains(page(name + "-v1"), name + "Request v1");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aCaseSensitiveFileSystemKeepsThePageWithoutAVersion() throws IOException {
+        schema("SearchRequest", 1001, "request", "0-1", COUNT);
+        schema("SearchResponse", 1001, "response", "0-1", COUNT);
+        Files.writeString(pages.resolve("Search.html"), "from an earlier run");
+        writeSite();
+
+        assertEquals(page("Search-v1"), page("Search"));
+        assertNotEquals(page("Search"), page("search"));
     }
 
     @Test

@@ -90,11 +90,8 @@ public final class Site {
         for (int version : subject.versions()) {
             pages.put(subject.file(version), () -> version(versions.of(subject, version)));
         }
-        pages.put(subject.file(), pages.get(subject.file(subject.latest())));
-        if (live) {
-            // Unlike file names, URLs are case-sensitive everywhere, so a server can have Search.html and search.html.
-            pages.putIfAbsent(subject.name() + ".html", pages.get(subject.file()));
-        }
+        // Users link to this name, even if the site's own links avoid it.
+        pages.putIfAbsent(subject.name() + ".html", pages.get(subject.file(subject.latest())));
         if (subject.versions().size() > 1) {
             pages.put(subject.comparison(), () -> render("comparison", comparisons.of(subject)));
         }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.Locale;
 import java.util.function.IntConsumer;
 
 /** Writes a site into a folder, as files that need nothing but each other. */
@@ -35,10 +36,21 @@ public final class SiteWriter {
         bytes += write(Licenses.PATH, Licenses.bytes());
         int pages = 0;
         for (String path : site.paths()) {
-            bytes += write(path, site.page(path).orElseThrow().getBytes(StandardCharsets.UTF_8));
+            if (!overwritesFixedPage(path)) {
+                bytes += write(path, site.page(path).orElseThrow().getBytes(StandardCharsets.UTF_8));
+            }
             progress.accept(++pages);
         }
         return bytes;
+    }
+
+    /** Returns whether the file system takes a path such as Search.html for a fixed page. Those are written first. */
+    private boolean overwritesFixedPage(String path) throws IOException {
+        String fixed = path.toLowerCase(Locale.ROOT);
+        return !fixed.equals(path)
+                && site.paths().contains(fixed)
+                && Files.exists(folder.resolve(path))
+                && Files.isSameFile(folder.resolve(path), folder.resolve(fixed));
     }
 
     private long write(String path, byte[] content) throws IOException {
