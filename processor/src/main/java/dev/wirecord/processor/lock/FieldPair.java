@@ -2,6 +2,7 @@ package dev.wirecord.processor.lock;
 
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.schema.Versions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -20,13 +21,16 @@ record FieldPair(FieldDeclaration declaration, LockedField now, LockedField lock
      *
      * @param unpaired the pairs without a locked side
      * @param locked the locked fields, of which those without a partner are left in the list
+     * @param flexible the locked flexible versions of the message in which the struct occurs
      */
-    static List<FieldPair> match(List<FieldPair> unpaired, List<LockedField> locked, StructDeclaration struct) {
+    static List<FieldPair> match(
+            List<FieldPair> unpaired, List<LockedField> locked, StructDeclaration struct, Versions flexible) {
         List<LockedField> all = List.copyOf(locked);
         BiPredicate<FieldPair, LockedField> name =
                 (pair, field) -> pair.now.name().equals(field.name()) && !pair.replacesRetired(field, all, struct);
-        BiPredicate<FieldPair, LockedField> bytes =
-                (pair, field) -> pair.isNullableOptional() ? pair.now.hasEncodingOf(field) : pair.now.hasBytesOf(field);
+        BiPredicate<FieldPair, LockedField> bytes = (pair, field) -> pair.isNullableOptional()
+                ? pair.now.hasEncodingOf(field, flexible)
+                : pair.now.hasBytesOf(field, flexible);
         if (struct.synthetic()) {
             // The user does not choose the names in a synthetic struct, so an equal name may be a coincidence.
             return match(match(match(unpaired, locked, name.and(bytes)), locked, bytes), locked, name);

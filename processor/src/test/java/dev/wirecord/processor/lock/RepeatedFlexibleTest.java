@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A field may repeat the flexible versions of its message, which changes neither the lock nor the exported schema. */
+/** A field may repeat the flexible versions of its message, which does not change its bytes. */
 @Tag("slow")
 class RepeatedFlexibleTest extends OrderFixture {
 
@@ -51,6 +51,32 @@ class RepeatedFlexibleTest extends OrderFixture {
 
         assertLockContains("  A string 0+ flexible 3+\n  B bytes 4+ flexible 4+\n");
         assertTrue(files.contains("\"flexibleVersions\": \"4+\""), files);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"String, 0+, 3+", "byte[], 4+, 4+", "String, 0-2, none"})
+    void theLockAcceptsAddingAndRemovingTheRange(String type, String versions, String range) throws IOException {
+        String plain = "@(versions = '%s') %s ".formatted(versions, type);
+        String repeated = plain.replace(")", ", flexible = '" + range + "')");
+        edit(withAnnotation(MESSAGE, plain + "a", ""));
+        String original = lockText();
+
+        edit(withAnnotation(MESSAGE, repeated + "a", ""));
+        edit(withAnnotation(MESSAGE, plain + "a", ""));
+
+        assertEquals(original, lockText());
+        edit(withAnnotation(MESSAGE, repeated + "renamed", ""), "[LockRenamed]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4+", "3", "none"})
+    void theLockRejectsANarrowerRange(String range) throws IOException {
+        edit(withAnnotation(MESSAGE, "String a", ""));
+
+        assertRejected(
+                "[LockFieldChanged] The flexible override of a",
+                clean(),
+                withAnnotation(MESSAGE, "@(flexible = '" + range + "') String a", ""));
     }
 
     @ParameterizedTest
