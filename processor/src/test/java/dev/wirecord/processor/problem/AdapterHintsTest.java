@@ -30,6 +30,31 @@ class AdapterHintsTest {
         assertThat(compilation).hadErrorContaining("a class X with `static W toWire(Locale)`");
     }
 
+    @Test
+    void aSecondAdapterResolvesFromWireMethodsWithOneErasure() {
+        String source = """
+                import java.util.*;
+                @KafkaEvent(adapters = {%s})
+                record Order(Locale locale, BitSet flags) {
+                    interface First {
+                        static List<String> toWire(Locale locale) { return List.of(locale.toLanguageTag()); }
+                        static Locale fromWire(List<String> wire) { return Locale.forLanguageTag(wire.get(0)); }
+                        %s
+                        static List<Integer> toWire(BitSet flags) { return flags.stream().boxed().toList(); }
+                    }
+                }
+                """;
+        String advised = "static BitSet fromWire(List<Integer> wire)";
+
+        assertThat(Compilations.compile(Sources.source("org.example.Order", source.formatted("Order.First.class", ""))))
+                .hadErrorContaining("Move toWire(BitSet) to a second adapter, declare `" + advised + "` there");
+        String moved = source.formatted(
+                "Order.First.class, Order.Second.class",
+                "} interface Second { " + advised + " { return new BitSet(); }");
+        assertThat(Compilations.compile(Sources.source("org.example.Order", moved)))
+                .succeeded();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"Object", "java.util.List<Object>", "java.util.Map<String, Object>"})
     void freeFormJsonByNameNamesItsDependency(String type) {
