@@ -10,9 +10,9 @@ class Input {
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
     record QuotaRequest(
             @KafkaField(flexible = "none") List<String> topics,
-            //                     ^ [FlexibleOverrideType] `flexible` applies only to a field of strings or bytes, but topics is a List<String>. Remove `flexible`.
+            //                     ^ [FlexibleOverrideType] `flexible` can differ from that of the message only for a string or bytes, but topics is a List<String>. Remove `flexible`.
             @KafkaField(flexible = "none") int timeoutMs,
-            //                     ^ [FlexibleOverrideType] `flexible` applies only to a field of strings or bytes, but timeoutMs is an int. Remove `flexible`.
+            //                     ^ [FlexibleOverrideType] `flexible` can differ from that of the message only for a string or bytes, but timeoutMs is an int. Remove `flexible`.
             @KafkaField(flexible = "none") String allowed,
             @KafkaField(flexible = "4+") byte[] allowedToo) {}
 }
