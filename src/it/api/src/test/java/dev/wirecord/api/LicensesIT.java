@@ -34,6 +34,9 @@ class LicensesIT {
 
     private static final Path COMMAND = Repository.path("explorer/target/wirecord.jar");
 
+    /** These are not in wirecord.jar, and may be from a later Kafka release than its notices. */
+    private static final String PROCESSOR_SCHEMAS = "dev/wirecord/processor/kafka/message/";
+
     /** The catalogs of later Kafka releases are left out, because they cannot share a class path with the first. */
     private static final List<Path> MODULE_JARS = Page.matches(
                     "<dependency>\\s*<groupId>dev.wirecord</groupId>\\s*<artifactId>(wirecord-[a-z]+)<",
@@ -73,7 +76,7 @@ class LicensesIT {
         try (ZipFile jar = new ZipFile(path.toFile())) {
             List<String> unlisted = contents(jar).stream()
                     .filter(name -> libraries.stream().noneMatch(library -> name.startsWith(library.location())))
-                    .filter(name -> !isOurs(name))
+                    .filter(name -> !isOurs(name) && !name.startsWith(PROCESSOR_SCHEMAS))
                     .toList();
 
             assertEquals(List.of(), unlisted, "add their library to META-INF/THIRD-PARTY.md");
@@ -99,6 +102,21 @@ class LicensesIT {
 
             assertEquals(List.of(), missing, path.getFileName() + " must have the text of these files");
             assertEquals(Repository.read("LICENSE"), read(jar, "META-INF/LICENSE"));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("jars")
+    void onlyTheProcessorHasItsSchemasAndItCreditsKafka(Path path) throws IOException {
+        try (ZipFile jar = new ZipFile(path.toFile())) {
+            boolean hasSchemas = contents(jar).stream().anyMatch(name -> name.startsWith(PROCESSOR_SCHEMAS));
+
+            assertEquals(path.equals(onClassPath("wirecord-processor")), hasSchemas);
+            if (hasSchemas) {
+                assertTrue(read(jar, "META-INF/NOTICE").contains("META-INF/kafka"));
+                assertTrue(read(jar, "META-INF/kafka/NOTICE").startsWith("Apache Kafka"));
+                assertTrue(read(jar, "META-INF/kafka/LICENSE").contains("Apache License"));
+            }
         }
     }
 

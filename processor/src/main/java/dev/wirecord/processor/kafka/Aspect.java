@@ -1,0 +1,10 @@
+package dev.wirecord.processor.kafka;
+
+/** What differs between two fields. Only the first that applies is reported, because its correction covers the others. */
+enum Aspect {
+    TYPE,
+    PRESENCE,
+    NULL,
+    LENGTH,
+    DEFAULT
+}

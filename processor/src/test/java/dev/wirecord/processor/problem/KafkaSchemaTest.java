@@ -1,0 +1,164 @@
+package dev.wirecord.processor.problem;
+
+import static dev.wirecord.processor.fixture.Sources.source;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.support.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests which records are compared with Kafka's schemas, and the notes about Java types. The catalog tests plain records. */
+class KafkaSchemaTest {
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            25 AddOffsetsToTxnRequest 0-4 3+ | String a, Instant b, @(type = WireType.UINT16) int c, Optional<String> d |
+            25 AddOffsetsToTxnRequest 0-2 none | String a, Producer b, String c | record Producer(long id, short epoch) {}
+            25 AddOffsetsToTxnRequest 3-4 0+ | @(adapter = LongText.class) String a, Id b, short c, byte[] d | @KafkaValue record Id(long id) {}
+            12 HeartbeatResponse 1-5 4+ | int a, @(versions = '5+') long fork, KafkaError b, @(versions = '4+', tag = 0) int c |
+            12 HeartbeatResponse 0-4 4+ | @(versions = '1+', defaultValue = '9') int a, short b |
+            12 HeartbeatResponse 0-4 4+ | @(versions = '1-2') int a, @(versions = '3+') int b, short c |
+            3 MetadataRequest 4 none | Optional<Set<String>> topics, byte create |
+            18 ApiVersionsResponse 0 none | short error, Map<Short, Range> keys | record Range(short min, short max) {}
+            18 ApiVersionsResponse 3 3+ | short a, List<Key> b, int c, @(tag = 1, absent = '-1') OptionalLong d | record Key(short a, short b, short c) {} @KafkaRetired record Old(@(tag = 0) int e) {}
+            63 BrokerHeartbeatRequest 1 0+ | int a, long b, long c, boolean d, boolean e, @(tag = 0) Optional<List<UUID>> f |
+            22 InitProducerIdRequest 3-6 2+ | Optional<String> a, int b, long c, short d |
+            22 InitProducerIdResponse 3-6 2+ | int a, short b, long c, short d |
+            """)
+    void equalBytesInKafkasStableVersionsGetNoNote(String header, String components, String nested) throws IOException {
+        assertEquals("", compile(message(header, components, nested)));
+        assertTrue(
+                compile(message(header, "double extra, " + components, nested)).contains("[KafkaFieldExtra] extra"));
+    }
+
+    /** The wrong component is between {@code <<} and {@code >>}. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            20 DeleteTopicsRequest 1-5 4+ | List<String> names, <<Duration timeout>> | | int timeoutMs
+            20 DeleteTopicsRequest 1-5 4+ | List<String> names, <<OptionalInt timeout>> | | int timeoutMs
+            20 DeleteTopicsRequest 1-5 4+ | <<List<Name> names>>, int timeout | record Name(String name) {} | List<String> topicNames
+            20 DeleteTopicsResponse 1-3 none | int a, <<Map<String, Integer> errors>> | | List<DeletableTopicResult> responses
+            26 EndTxnRequest 0-3 3+ | String a, long b, short c, <<Result result>> | enum Result { ABORT, COMMIT } | boolean committed
+            3 MetadataRequest 1-3 none | <<Set<String> names>> | | @(nullable = '1+') Set<String> names
+            12 HeartbeatRequest 0-4 4+ | String a, int b, String c, <<Optional<String> instance>> | | @(versions = '3+') Optional<String> instance
+            33 AlterConfigsRequest 0-2 2+ | List<Resource> a, boolean b | record Resource(byte a, String b, <<Map<String, String> c>>) {} | List<AlterableConfig> configs
+            18 ApiVersionsResponse 3 3+ | short a, <<Map<Short, Range> b>>, int c | record Range(short min, short max) {} | List<ApiVersion> apiKeys
+            18 ApiVersionsResponse 3 3+ | short a, <<Key b>>, int c | record Key(short a, short b, short c) {} | List<Key> apiKeys
+            18 ApiVersionsResponse 3 3+ | short a, List<Key> b, int c, <<@(tag = 0) long finalizedFeaturesEpoch>> | record Key(short a, short b, short c) {} | @(versions = '3+', tag = 0, ignorable = true) List<SupportedFeatureKey> supportedFeatures, @(versions = '3+', tag = 1, defaultValue = '-1', ignorable = true) long finalizedFeaturesEpoch
+            """)
+    void theAdvisedComponentClearsTheNote(String header, String components, String nested, String advised)
+            throws IOException {
+        String wrong = declaration(header, components, nested);
+        String log = compile(file(wrong.replaceAll("<<(.*)>>", "$1")));
+
+        assertEquals(List.of("KafkaFieldDiffers"), ids(log), log);
+        assertEquals(List.of(expand(advised)), Page.matches("Write `(.*?)`", log));
+        String records = String.join("", Page.matches("and declare `(.*?)`", log));
+        assertEquals("", compile(file(wrong.replaceAll("<<.*>>", advised) + records)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            true  | 12   | %s) record MyHeartbeatResponse(long a) {}
+            true  | 12   | interface Heartbeat { %s) record Response(long a) {} }
+            true  | 12   | %s, name = 'HeartbeatResponse') record Pong(long a) {}
+            false | 12   | %s) record StockResponse(long a) {}
+            false | 13   | %s) record HeartbeatResponse(long a) {}
+            false | 1012 | %s) record HeartbeatResponse(long a) {}
+            false | 12   | @SuppressWarnings('wirecord') %s) record HeartbeatResponse(long a) {}
+            false | 12   | %s) record HeartbeatResponse(@SuppressWarnings('wirecord') long a) {}
+            """)
+    void aNoteNeedsKafkasKeyAndName(boolean isNoted, int key, String declaration) throws IOException {
+        String annotation = "@KafkaMessage(type = MessageType.RESPONSE, versions = '0', apiKey = " + key;
+
+        assertEquals(
+                isNoted ? List.of("KafkaFieldDiffers") : List.of(),
+                ids(compile(file(declaration.replace("%s", annotation)))));
+    }
+
+    @Test
+    void suppressingAComponentCoversItsRecordButNotItsNeighbours() throws IOException {
+        String log = compile(message(
+                "18 ApiVersionsResponse 0 none",
+                "int error, @SuppressWarnings('wirecord') List<Key> keys",
+                "record Key(int key, short min) {}"));
+
+        assertEquals(List.of("error"), Page.matches("\\[Kafka\\w+] (\\w+)", log));
+    }
+
+    @Test
+    void aRecordOfAnotherModuleIsNotedAtTheComponentThatUsesIt() throws IOException {
+        Workspace library = workspace();
+        assertEquals("", library.compile(source("shop.Key", "public record Key(int apiKey, short min) {}")));
+
+        String log = workspace()
+                .with(library)
+                .compile(message("18 ApiVersionsResponse 0 none", "short error, List<Key> keys", ""));
+
+        assertEquals(
+                List.of("Key lacks the field MaxVersion", "Key.apiKey is encoded as int32"),
+                Page.matches("Input.java:.*?] (.*?)(?:,| of)", log));
+    }
+
+    @Test
+    void theManualShowsTheNoteOfItsRecordWithAWrongType() throws IOException {
+        Page page = Page.read("reference/existing-formats.md");
+        String log = compile(file(page.blocks("java").get(0).replace("long producerId", "int producerId")));
+
+        assertEquals(
+                List.of(page.blocks("text").get(0).strip().replaceAll("\\s+", " ")), Page.matches("(\\[Kafka.*)", log));
+    }
+
+    private String compile(JavaFileObject source) throws IOException {
+        String log = workspace().withOption("-proc:only").compile(source);
+        assertFalse(log.contains("error:") || log.contains("warning:"), log);
+        return log;
+    }
+
+    private Workspace workspace() throws IOException {
+        return new Workspace(Files.createTempDirectory(directory, "classes"));
+    }
+
+    private static List<String> ids(String log) {
+        return Page.matches(": \\[(\\w+)]", log);
+    }
+
+    private static JavaFileObject message(String header, String components, String nested) {
+        return file(declaration(header, components, nested));
+    }
+
+    /** Declares a message; the header has its API key, name, versions and flexible versions. */
+    private static String declaration(String header, String components, String nested) {
+        String[] words = header.split(" ", -1);
+        String type = words[1].endsWith("Request") ? "REQUEST" : "RESPONSE";
+        return "@KafkaMessage(apiKey = %s, type = MessageType.%s, versions = '%s', flexible = '%s') record %s(%s) { %s }"
+                .formatted(words[0], type, words[2], words[3], words[1], components, nested == null ? "" : nested);
+    }
+
+    private static JavaFileObject file(String declarations) {
+        return source("shop.Input", """
+                import dev.wirecord.conversation.KafkaError;
+                import dev.wirecord.type.*;
+                import java.time.*;
+                import java.util.*;
+                class Input { %s }
+                """.formatted(expand(declarations)));
+    }
+
+    private static String expand(String text) {
+        return text.replace("@(", "@KafkaField(").replace('\'', '"');
+    }
+}
