@@ -1,0 +1,63 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.support.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Test;
+
+/** The build that notes a difference from Kafka's schema also locks it, so the lock must let the user follow the note. */
+class KafkaCorrectionTest extends LockFixture {
+
+    private static final String NAME = "shop.AddOffsetsToTxnRequest";
+    private static final String WRONG = "String transactionalId, int producerId, String groupId";
+    private static final String RIGHT = "String transactionalId, long producerId, short producerEpoch, String groupId";
+    private static final String ADVICE =
+            "If this edit follows a note about Kafka's schema, add no field or version to satisfy the lock: if no deployed"
+                    + " program uses the old bytes, delete the block of " + NAME
+                    + " from wire.lock, and run a clean build.";
+
+    @Test
+    void twoMistakesAreCorrectedByDeletingTheBlock() throws IOException {
+        String notes = clean().compile(request(25, WRONG));
+        assertEquals(List.of("short producerEpoch", "long producerId"), Page.matches("(?:Add|Write) `(.*?)`", notes));
+        Path base = Files.copy(lock(), folder.resolve("base"));
+
+        String errors = clean().compile(request(25, RIGHT));
+        assertEquals(List.of(ADVICE, ADVICE), Page.matches("\\[Lock\\w+] .*?\\. (.*?\\.) ", errors));
+
+        Files.writeString(lock(), Files.readString(lock()).replaceFirst("(?s)" + NAME + ":.*", ""));
+        assertCompiles(clean(), request(25, RIGHT));
+
+        String[] ci = {"-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + base};
+        Path overrides = Files.writeString(folder.resolve("base.overrides"), "# rules 2\n");
+        List<String> names = Page.matches("`(\\S+): <reason>`", clean(ci).compile(request(25, RIGHT)));
+        assertEquals(
+                Page.matches(
+                        "(?m)^(" + NAME + "\\S*): ",
+                        Page.read("reference/lock.md").text()),
+                names);
+        Files.writeString(overrides, "# rules 2\n" + String.join("\n", names));
+        assertCompiles(clean(ci), request(25, RIGHT));
+    }
+
+    @Test
+    void anotherApiGetsOnlyTheUsualAdvice() throws IOException {
+        assertCompiles(clean("-proc:only"), request(26, WRONG));
+
+        String errors = clean().compile(request(26, RIGHT));
+
+        assertTrue(errors.contains("[LockFieldChanged]"), errors);
+        assertFalse(errors.contains("Kafka's schema"), errors);
+    }
+
+    private static JavaFileObject request(int key, String components) {
+        return declare(NAME, "REQUEST, apiKey = " + key + ", versions = \"0-4\", flexible = \"3+\"", components);
+    }
+}
