@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** What the JDK's decoder takes, and nothing else. */
@@ -106,6 +107,40 @@ class Utf8DecoderTest {
                     bytes[before + i] = 'a';
                 }
             }
+        }
+    }
+
+    /** Covers the fast path of each reader, with strings at the start, in the middle and at the end of an array. */
+    @Test
+    void readersFindANonAsciiByteAtEveryPosition() {
+        for (int length = 1; length <= 80; length++) {
+            for (int before = 0; before <= 8; before++) {
+                for (int after : new int[] {0, 8}) {
+                    byte[] compact = {(byte) (length + 1)};
+                    assertReadsAsJdk(before, new byte[] {0, (byte) length}, length, after, Input::readString);
+                    assertReadsAsJdk(before, compact, length, after, Input::readCompactString);
+                    assertReadsAsJdk(before, compact, length, after, Input::readCompactNullableString);
+                }
+            }
+        }
+    }
+
+    private static void assertReadsAsJdk(
+            int before, byte[] prefix, int length, int after, Function<Input, String> reader) {
+        int start = before + prefix.length;
+        byte[] bytes = new byte[start + length + after];
+        Arrays.fill(bytes, (byte) 0xff);
+        System.arraycopy(prefix, 0, bytes, before, prefix.length);
+        // Position -1 leaves the string in ASCII.
+        for (int position = -1; position < length; position++) {
+            for (int i = 0; i < length; i++) {
+                bytes[start + i] = (byte) (i == position ? 0x80 : '!' + i);
+            }
+            Input in = Input.of(bytes, ReadProfile.KAFKA, ReadLimits.DEFAULT);
+            in.moveTo(before);
+
+            assertSame(new String(bytes, start, length, StandardCharsets.UTF_8), reader.apply(in), bytes);
+            assertEquals(start + length, in.offset());
         }
     }
 
