@@ -19,6 +19,10 @@ public final class RandomBody {
     private static final int MAX_ELEMENTS = 4;
     private static final int BYTES_LENGTH = 32;
     private static final int RECORDS_LENGTH = 256;
+    private static final int MIN_STRING_LENGTH = 3;
+
+    /** Each entry is the limit of a fifth of the strings. */
+    private static final int[] MAX_STRING_LENGTHS = {7, 32, 32, 72, 72};
 
     private final ByteWriter out = new ByteWriter();
     private final MessageSchema message;
@@ -85,11 +89,17 @@ public final class RandomBody {
             case INT64 -> out.writeInt64(draw.offset());
             case FLOAT64 -> out.writeFloat64(draw.below(1_000));
             case UUID -> out.writeUuid(draw.uuid());
-            case STRING -> sized(draw.name().getBytes(StandardCharsets.UTF_8), compact, type);
+            case STRING -> sized(draw.string(stringLength()).getBytes(StandardCharsets.UTF_8), compact, type);
             case BYTES -> sized(draw.bytes(BYTES_LENGTH), compact, type);
             // Neither library parses the batches when it decodes a message.
             case RECORDS -> sized(draw.bytes(RECORDS_LENGTH), compact, type);
         }
+    }
+
+    /** Returns a length as in real traffic, which has words such as "range", longer names, and member ids with a UUID. */
+    private int stringLength() {
+        int max = MAX_STRING_LENGTHS[draw.below(MAX_STRING_LENGTHS.length)];
+        return MIN_STRING_LENGTH + draw.below(max - MIN_STRING_LENGTH + 1);
     }
 
     private void sized(byte[] bytes, boolean compact, ScalarType type) {
