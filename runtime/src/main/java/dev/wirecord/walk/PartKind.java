@@ -1,6 +1,9 @@
 package dev.wirecord.walk;
 
-/** What a {@link SchemaWalk} comes across; {@code NodeKind} has the same constants and says what their nodes are. */
+/**
+ * The kinds of message parts that a {@link SchemaWalk} visits. Each is documented at the {@code NodeKind} constant of
+ * the same name.
+ */
 public enum PartKind {
     STRUCT(PathStep.FIELD),
     ARRAY(PathStep.FIELD),

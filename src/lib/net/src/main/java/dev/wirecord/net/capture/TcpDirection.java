@@ -2,7 +2,21 @@ package dev.wirecord.net.capture;
 
 import org.jspecify.annotations.Nullable;
 
-/** The state of one direction of a TCP connection. */
+/**
+ * The reassembly state of one direction of a TCP connection. A capture can begin in mid-connection and have reordered
+ * packets, so the start of the stream is not always known. A direction is:
+ *
+ * <ul>
+ *   <li><em>seen</em> once the capture has one of its own segments;
+ *   <li><em>started</em> once it has a start offset, which may be provisional. An acknowledgment from the peer is
+ *       enough, so a direction can be started without being seen;
+ *   <li><em>anchored</em> once that offset is final, because it is from the handshake or bytes have been delivered.
+ * </ul>
+ *
+ * <p>For example, the peer's acknowledgment of 500 starts the stream at 500. If a segment with the bytes 400 to 499
+ * follows, the start moves back to 400. Delivering those bytes anchors the stream, so a later segment at 300 only
+ * counts as {@link #bytesBeforeStart}.
+ */
 final class TcpDirection {
 
     /** Larger than the TCP windows in use: a sequence number further away is invalid, or from another connection. */
@@ -14,8 +28,6 @@ final class TcpDirection {
     private long queuedBytes;
     private boolean isSeen;
     private boolean isStarted;
-
-    /** Whether the start is final, because the handshake gave it or bytes have been delivered. */
     private boolean isAnchored;
 
     /** The offset of the connection's first byte. */
@@ -84,7 +96,7 @@ final class TcpDirection {
                 : !isStarted || (offset <= next() + 1 && offset > next() - (1 << 16));
     }
 
-    /** Returns the distance of a sequence number from the next byte; 0 if the stream has not started. */
+    /** Returns the distance of a sequence number from the next byte; 0 if this direction has not been seen. */
     long distance(int sequence) {
         return isSeen ? stream.offsetOf(sequence) - next() : 0;
     }

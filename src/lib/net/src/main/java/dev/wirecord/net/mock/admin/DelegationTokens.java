@@ -10,7 +10,10 @@ import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.net.mock.ApiHandler;
 import dev.wirecord.net.mock.Apis;
 
-/** Rejects the delegation token APIs, like a broker without a token secret key. */
+/**
+ * Rejects the delegation token APIs with DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, as a broker does on a PLAINTEXT
+ * listener.
+ */
 public final class DelegationTokens implements ApiHandler {
 
     /** Creates the handler. */
