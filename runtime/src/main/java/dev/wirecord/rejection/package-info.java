@@ -1,4 +1,4 @@
-/** Builds error responses from the schemas of a request and its response. Not exported. */
+/** Builds error responses from the schemas of a request and its response. Not public API. */
 @NullMarked
 package dev.wirecord.rejection;
 
