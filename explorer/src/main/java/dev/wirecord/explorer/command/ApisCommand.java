@@ -99,7 +99,7 @@ public final class ApisCommand implements Callable<Integer> {
             new ReleaseTable(ReleaseNames.release(release)).print(output);
             return ExitCodes.SOUND;
         }
-        CodecRegistry registry = LoadedMessages.all();
+        CodecRegistry registry = LoadedMessages.effective();
         List<Row> rows =
                 registry.apis().stream().map(api -> Row.of(api, registry)).toList();
         if (output.isJson()) {

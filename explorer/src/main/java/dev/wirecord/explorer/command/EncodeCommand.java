@@ -91,7 +91,7 @@ public final class EncodeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ChosenMessage chosen = target.chosen();
-        CodecRegistry registry = LoadedMessages.all();
+        CodecRegistry registry = LoadedMessages.effective();
         MessageSchema schema = chosen.schema(chosen.registry(registry));
         Optional<Versions> range = prefix.isGiven() ? prefix.range(schema, target.version()) : Optional.empty();
         int version =

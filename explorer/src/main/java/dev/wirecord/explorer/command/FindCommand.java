@@ -60,7 +60,7 @@ public final class FindCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String text = String.join(" ", words);
-        List<Line> lines = lines(new Finder(LoadedMessages.all()).find(text));
+        List<Line> lines = lines(new Finder(LoadedMessages.effective()).find(text));
         if (lines.isEmpty()) {
             throw new InputException("no name contains \"" + text + "\"");
         }

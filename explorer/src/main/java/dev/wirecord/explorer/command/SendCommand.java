@@ -154,7 +154,7 @@ public final class SendCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        CodecRegistry registry = LoadedMessages.all();
+        CodecRegistry registry = LoadedMessages.effective();
         MessageNames messages = new MessageNames(registry);
         String selected = MessageArguments.ofApi(messages, api);
         MessageSchema request = messages.message(selected, MessageType.REQUEST);

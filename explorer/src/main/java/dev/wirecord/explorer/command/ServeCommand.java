@@ -45,7 +45,7 @@ public final class ServeCommand implements Callable<Integer> {
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--port must be between 0 and 65535, but was " + port);
         }
-        try (PageServer server = PageServer.start(LoadedMessages.all(), port)) {
+        try (PageServer server = PageServer.start(LoadedMessages.effective(), port)) {
             PrintWriter out = spec.commandLine().getOut();
             out.println("Open " + server.address() + " in a browser; Ctrl-C ends it.");
             if (out.checkError()) {

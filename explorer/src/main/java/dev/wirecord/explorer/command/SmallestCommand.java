@@ -50,7 +50,7 @@ public final class SmallestCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ChosenMessage chosen = target.chosen();
-        CodecRegistry registry = chosen.registry(LoadedMessages.all());
+        CodecRegistry registry = chosen.registry(LoadedMessages.effective());
         MessageSchema schema = chosen.schema(registry);
         MessageTree tree = tree(registry, schema, chosen.version(schema));
         if (output.isJson()) {

@@ -18,6 +18,6 @@ public final class NamedMessages {
 
     /** The request and the response of an API, or the one message of that name. */
     public List<MessageSchema> schemas() {
-        return new MessageNames(LoadedMessages.all()).messages(name);
+        return new MessageNames(LoadedMessages.effective()).messages(name);
     }
 }
