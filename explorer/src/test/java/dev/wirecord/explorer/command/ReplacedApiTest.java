@@ -133,8 +133,24 @@ class ReplacedApiTest {
         assertMasked(Run.of("explain", "-f", recording.toString(), "--trees", messages)
                 .out());
         assertMasked(Files.readString(recording, StandardCharsets.ISO_8859_1));
-        try (RunningCommand mock = RunningCommand.start("mock", "--port=0", "--load=" + recording, messages)) {
-            mock.await("(start at)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--class-path", "--schemas"})
+    void mockLoadsTrafficWithKafkasMessages(String option) throws Exception {
+        // Fetch v13 has only the topic id, and the custom MetadataResponse could not resolve it.
+        TestCapture capture = new TestCapture();
+        capture.connect("consumer", 2)
+                .call(1, 2, 12, TestMessages.lookup(), TestMessages.metadata())
+                .call(3, 4, 13, TestMessages.fetch(0, TestMessages.ORDERS), TestMessages.fetched(0, 1));
+        Path file = Files.write(directory.resolve("traffic.pcap"), capture.bytes());
+
+        try (RunningCommand mock = RunningCommand.start("mock", "--port=0", "--load=" + file, project.option(option))) {
+            String broker = mock.await("start at (\\S+)\\. ");
+            Run metadata = Run.of("send", broker, "Metadata", "{\"topics\":null}", "--json").expect(0);
+
+            assertEquals("1", mock.await("Loaded (\\d+) record batches"));
+            assertEquals("orders", metadata.json().requiredAt("/topics/0/name").asText());
         }
     }
 
