@@ -14,10 +14,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script for completion, in a real bash. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there need not be a bash")
 class CompletionTest {
+
+    /** Replaces the builtin, which works only at a prompt. With the option "default", bash falls back to file names. */
+    private static final String RECORD_COMPOPT = """
+            files=on
+            compopt() { case "$*" in "+o default") files=off ;; "-o default") files=on ;; esac; }
+            """;
 
     @TempDir
     private static Path folder;
@@ -33,9 +41,14 @@ class CompletionTest {
 
     /** What bash offers for the last of the words, which it has broken at colons and equals signs. */
     private static String complete(String... words) throws IOException {
+        return evaluate("${COMPREPLY[*]}", words);
+    }
+
+    /** Completes the words, and expands a shell expression. */
+    private static String evaluate(String expression, String... words) throws IOException {
         String line = Stream.of(words).map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-        String commands = "source " + quote(script) + "\nCOMP_WORDS=(wirecord " + line + ")\nCOMP_CWORD=" + words.length
-                + "\n$(complete -p wirecord | sed 's/.*-F \\([^ ]*\\).*/\\1/') 2>/dev/null\necho \"${COMPREPLY[*]}\"";
+        String commands = RECORD_COMPOPT + "source " + quote(script) + "\nCOMP_WORDS=(wirecord " + line + ")\nCOMP_CWORD=" + words.length
+                + "\n$(complete -p wirecord | sed 's/.*-F \\([^ ]*\\).*/\\1/') 2>/dev/null\necho \"" + expression + "\"";
         Process bash = new ProcessBuilder("bash", "-c", commands).start();
         return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
@@ -60,5 +73,11 @@ class CompletionTest {
     void completesVersionsAndReleases() throws IOException {
         assertEquals("latest", complete("encode", "Heartbeat", "--version", "la"));
         assertEquals("0.10.2 0.11", complete("apis", "--kafka", "=", "0."));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"explain --summary app.p", "explain app.p", "serve -cp app.j", "-cp app.j"})
+    void fallsBackToFileNames(String line) throws IOException {
+        assertEquals("files=on matches=", evaluate("files=$files matches=${COMPREPLY[*]}", line.split(" ")));
     }
 }
