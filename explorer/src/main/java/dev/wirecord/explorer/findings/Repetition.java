@@ -24,9 +24,11 @@ final class Repetition {
      *
      * @param hash the hash of the requested names
      * @param lastOtherCause when the client last had another reason for a lookup, such as an error
+     * @param lastRestart when the client may last have restarted
      */
-    boolean add(Instant time, int hash, Instant lastOtherCause) {
-        if (hash != subject || time.isAfter(last.plus(MAX_PAUSE)) || !lastOtherCause.isBefore(last)) {
+    boolean add(Instant time, int hash, Instant lastOtherCause, Instant lastRestart) {
+        boolean isExplained = !lastOtherCause.isBefore(last) || !lastRestart.isBefore(last);
+        if (hash != subject || time.isAfter(last.plus(MAX_PAUSE)) || isExplained) {
             start = time;
             subject = hash;
             count = 0;

@@ -148,6 +148,23 @@ class ConnectionFindingsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shortRunsDoNotHideAStuckClientWithTheSameClientId(boolean reusesPort) {
+        Connection first = capture.connect("rdkafka", 2);
+        for (int millis = 500; millis < 6_000; millis += 1_000) {
+            Connection run = reusesPort ? first : capture.connect("rdkafka", 2);
+            run.call(millis, millis + 1, 0, new ApiVersionsRequestData(), new ApiVersionsResponseData())
+                    .call(millis + 10, millis + 11, 12, lookup(), leaders("192.0.2.2", "192.0.2.3"))
+                    .call(millis + 20, millis + 21, 9, produce(), produced(0, Errors.NONE));
+        }
+        capture.findings().assertNone();
+
+        repeatLookup(capture.connect("rdkafka", 2), lookup(), "192.0.2.2", "192.0.2.3");
+
+        capture.findings().assertFirst("BROKER_NOT_CONTACTED", "192.0.2.3:9092 (node 2)");
+    }
+
     static Stream<Arguments> requestsThatNameAGroup() {
         byte group = ConfigResource.Type.GROUP.id();
         return Stream.of(
