@@ -149,7 +149,7 @@ final class DataText {
         return ByteBuffer.wrap(bytes.toArray());
     }
 
-    /** Record batches are there by their size alone, with brackets around it. */
+    /** Skips a records field and returns null, because the log has only a summary such as {@code MemoryRecords(size=73, ...)}. */
     private @Nullable ByteBuffer records() {
         messages.note("The log has only the size of record batches, so they are shown as null.");
         int depth = 0;
