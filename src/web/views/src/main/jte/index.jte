@@ -1,10 +1,16 @@
 @import dev.wirecord.explorer.site.IndexPage
+@import dev.wirecord.explorer.site.Subject
+@import dev.wirecord.schema.MessageType
+@import java.util.List
 @import java.util.Map
 @param IndexPage page
 @param boolean custom = false
 @param Map<String, String> messageNames = Map.of()
-@template.layout(custom = custom, title = custom ? "All messages" : "All Kafka APIs", description = custom ? "Every version of every message, byte by byte." : "Every API of Kafka, in every version, byte by byte.", content = @`
-@if(custom)
+@param List<Subject> own = List.of()
+@param List<Subject> replacements = List.of()
+!{var hasCustom = custom || !own.isEmpty();}
+@template.layout(custom = custom, title = hasCustom ? "All messages" : "All Kafka APIs", description = hasCustom ? "Every version of every message, byte by byte." : "Every API of Kafka, in every version, byte by byte.", content = @`
+@if(hasCustom)
 <h1>All messages</h1>
 <p class="lead">Every version of every message: its fields, its encoding byte by byte, and what changed between versions.</p>
 @else
@@ -17,10 +23,25 @@
 <p id="found" role="status" data-thing="message"></p>
 <p><a id="more" href="search.html">${custom ? "Search fields as well" : "Search fields, errors and KIPs as well"}</a></p>
 </div>
+@if(!own.isEmpty())
+<div class="scroll" role="region" aria-labelledby="own" tabindex="0">
+<table class="list">
+<caption id="own">Your messages</caption>
+<thead><tr><th scope="col" class="number">Key</th><th scope="col">Name</th><th scope="col">Kind</th><th scope="col">Versions</th><th scope="col">Flexible</th></tr></thead>
+<tbody>
+@for(var subject : own)
+!{var message = subject.first();}
+!{var key = message.type() == MessageType.REQUEST || message.type() == MessageType.RESPONSE ? String.valueOf(subject.apiKey()) : "";}
+<tr class="entry" data-messages="${messageNames.get(key)}"><td class="number">${key}</td><th scope="row"><a href="${subject.file()}">${subject.name()}</a></th><td>${subject.isApi() ? "API" : message.type().kafkaName()}@if(replacements.contains(subject)) <span class="tag">replaces Kafka's</span>@endif</td><td>${message.versions().toString()}@if(message.latestVersionUnstable()) <span class="tag">latest unstable</span>@endif</td><td>${message.flexible().toString()}</td></tr>
+@endfor
+</tbody>
+</table>
+</div>
+@endif
 @if(!custom || !page.apis().isEmpty())
 <div class="scroll" role="region" aria-labelledby="apis" tabindex="0">
 <table class="list">
-<caption id="apis">APIs</caption>
+<caption id="apis">${own.isEmpty() ? "APIs" : "Kafka APIs"}</caption>
 <thead><tr><th scope="col" class="number">Key</th><th scope="col">Name</th><th scope="col">Versions</th><th scope="col">Flexible</th><th scope="col">Listeners</th></tr></thead>
 <tbody>
 @for(var api : page.apis())
@@ -36,7 +57,7 @@
 @if(!page.others().isEmpty())
 <div class="scroll" role="region" aria-labelledby="others" tabindex="0">
 <table class="list">
-<caption id="others">${custom && page.apis().isEmpty() ? "Messages" : "Other messages"}</caption>
+<caption id="others">${custom && page.apis().isEmpty() ? "Messages" : own.isEmpty() ? "Other messages" : "Other Kafka messages"}</caption>
 <thead><tr><th scope="col">Name</th><th scope="col">Kind</th><th scope="col">Versions</th><th scope="col">Flexible</th></tr></thead>
 <tbody>
 @for(var other : page.others())

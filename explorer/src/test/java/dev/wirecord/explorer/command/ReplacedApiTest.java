@@ -172,6 +172,18 @@ class ReplacedApiTest {
         assertMasked(capture.explain("--trees", project.option(option)).out());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--class-path", "--schemas"})
+    void onlyThePagesOfReplacementsHaveANotice(String option) throws Exception {
+        try (RunningCommand serve = RunningCommand.start("serve", "--port=0", project.option(option))) {
+            assertContains(serve.page("Metadata.html"), ">MetadataResponse is your message, not Kafka's.");
+            assertContains(serve.page("Pulse.html"), "It has the API key of Kafka's Heartbeat.");
+            assertContains(serve.page("LeaderAndIsr.html"), "It has the API key of Kafka's LeaderAndIsr.");
+            assertFalse(serve.page("Ping.html").contains("not Kafka's"));
+            assertFalse(serve.page("Produce.html").contains("not Kafka's"));
+        }
+    }
+
     @Test
     void classesCanBeCombinedWithTheirSchemaFiles() {
         assertEquals(

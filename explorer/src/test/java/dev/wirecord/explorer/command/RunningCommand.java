@@ -3,8 +3,12 @@ package dev.wirecord.explorer.command;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.explorer.Wirecord;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,6 +56,13 @@ final class RunningCommand implements AutoCloseable {
             Thread.sleep(10);
         }
         return out.toString().lines().toList();
+    }
+
+    /** Waits for {@code serve} to start, and returns the HTML of one of its pages. */
+    String page(String path) throws IOException, InterruptedException {
+        try (InputStream page = URI.create(await("(http://[^/\\s]+/)") + path).toURL().openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     /** Returns what the command has written to standard error so far. */

@@ -2,13 +2,10 @@ package dev.wirecord.explorer.command;
 
 import static dev.wirecord.explorer.command.Shop.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.support.Repository;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
@@ -25,22 +22,28 @@ class SamplesTest {
     private static final String NOTICE =
             "Your messages replace Kafka's ApiVersions, AddOffsetsToTxn (except in proxy, mock, captures and recordings).";
 
-    private static String get(String url) throws IOException {
-        try (InputStream page = URI.create(url).toURL().openStream()) {
-            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+    @Test
+    void serveShowsTheSamplesAndKafkasOtherApis() throws Exception {
+        try (RunningCommand serve = RunningCommand.start("serve", "-cp", CLASSES, "--port", "0")) {
+            assertContains(serve.page("AddOffsetsToTxn.html"), "whose offsets are to join");
+            assertContains(serve.page("ApiVersions.html"), "ApiVersionsRequest v3");
+            assertContains(serve.page("PlaceOrder.html"), "PlaceOrderRequest v1");
+            assertContains(serve.page("releases.html"), "Metadata.html");
+            assertEquals(List.of(NOTICE), serve.err().lines().toList());
         }
     }
 
     @Test
-    void serveShowsTheSamplesAndKafkasOtherApis() throws Exception {
+    void theIndexStartsWithTheSamples() throws Exception {
         try (RunningCommand serve = RunningCommand.start("serve", "-cp", CLASSES, "--port", "0")) {
-            String site = serve.await("(http://[^/\\s]+/)");
+            String[] tables = serve.page("index.html").split("</table>", 2);
 
-            assertContains(get(site + "AddOffsetsToTxn.html"), "whose offsets are to join");
-            assertContains(get(site + "ApiVersions.html"), "ApiVersionsRequest v3");
-            assertContains(get(site + "PlaceOrder.html"), "PlaceOrderRequest v1");
-            assertContains(get(site + "releases.html"), "Metadata.html");
-            assertEquals(List.of(NOTICE), serve.err().lines().toList());
+            assertContains(tables[0], "Your messages", "\"PlaceOrder.html", "\"AddOffsetsToTxn.html", "replaces Kafka's");
+            assertContains(tables[1], "\"Produce.html", "\"EndTxnMarker.html");
+            assertFalse(tables[1].contains("\"AddOffsetsToTxn.html"));
+            for (String page : List.of("AddOffsetsToTxn-v0.html", "AddOffsetsToTxn-versions.html")) {
+                assertContains(serve.page(page), "AddOffsetsToTxnRequest and AddOffsetsToTxnResponse are your messages, not Kafka's.");
+            }
         }
     }
 

@@ -36,6 +36,7 @@ public final class Site {
     private final boolean live;
     private final boolean custom;
     private final Set<String> customNames;
+    private final CustomSubjects customSubjects;
     private final SearchPages search;
     private final Map<String, Supplier<String>> pages = new LinkedHashMap<>();
 
@@ -62,6 +63,8 @@ public final class Site {
         this.custom = custom;
         this.registry = registry;
         this.customNames = CustomNames.in(registry);
+        // A site without Kafka's messages has nothing to tell apart.
+        this.customSubjects = new CustomSubjects(custom ? Set.of() : customNames);
         this.live = live;
         this.apis = Subject.apis(registry);
         this.others = Subject.others(registry);
@@ -81,7 +84,7 @@ public final class Site {
             pages.put("enumerations.html", () -> render("enumerations", EnumerationPage.of(subjects())));
         }
         VersionPages versions = new VersionPages(registry);
-        pages.put("index.html", () -> render("index", new IndexPage(apis, others, retired)));
+        pages.put("index.html", this::index);
         ComparisonPages comparisons = new ComparisonPages(registry);
         subjects().forEach(subject -> add(subject, versions, comparisons));
     }
@@ -93,8 +96,20 @@ public final class Site {
         // Users link to this name, even if the site's own links avoid it.
         pages.putIfAbsent(subject.name() + ".html", pages.get(subject.file(subject.latest())));
         if (subject.versions().size() > 1) {
-            pages.put(subject.comparison(), () -> render("comparison", comparisons.of(subject)));
+            pages.put(subject.comparison(), () -> comparison(comparisons.of(subject)));
         }
+    }
+
+    private String index() {
+        IndexPage page = new IndexPage(customSubjects.excludeFrom(apis), customSubjects.excludeFrom(others), retired);
+        List<Subject> own = subjects().filter(customSubjects::contains).toList();
+        List<Subject> replacements = own.stream().filter(customSubjects::isReplacement).toList();
+        return Templates.render("index", Map.of("page", page, "custom", custom, "messageNames", search.messageNames(), "own", own, "replacements", replacements));
+    }
+
+    private String comparison(ComparisonPage page) {
+        String notice = customSubjects.notice(page.subject());
+        return Templates.render("comparison", Map.of("page", page, "custom", custom, "notice", notice));
     }
 
     /** Only custom messages have a description: the comments of Kafka's schemas are notes about versions. */
@@ -103,7 +118,8 @@ public final class Site {
                 .filter(message -> customNames.contains(message.name())
                         && !MessageAbout.documentation(message).isBlank())
                 .toList();
-        return Templates.render("version", Map.of("page", page, "custom", custom, "documented", documented));
+        String notice = customSubjects.notice(page.subject());
+        return Templates.render("version", Map.of("page", page, "custom", custom, "documented", documented, "notice", notice));
     }
 
     private String render(String template, Object page) {
