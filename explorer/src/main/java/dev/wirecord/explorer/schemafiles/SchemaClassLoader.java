@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaClassLoader extends ClassLoader {
 
     /** Stands in for the package of a record, so that a message named like an API can be selected. */
-    private static final String PACKAGE = "schemas.";
+    public static final String PACKAGE = "schemas.";
 
     private static final String SERVICE = "META-INF/services/" + CodecProvider.class.getName();
 

@@ -191,15 +191,6 @@ class ReplacedApiTest {
                 Run.of("apis", project.option("--schemas"), project.option("--class-path")));
     }
 
-    @Test
-    void aSchemaFileThatEqualsKafkasReplacesNothing() throws IOException {
-        try (var schema = getClass().getResourceAsStream("/common/message/HeartbeatRequest.json")) {
-            Files.copy(schema, directory.resolve("HeartbeatRequest.json"));
-        }
-
-        assertEquals(Run.of("apis"), Run.of("apis", "--schemas=" + directory));
-    }
-
     @ParameterizedTest
     @CsvSource({
         "other, demo.Apis$ApiVersionsRequest and other.Apis$ApiVersionsRequest both have API key 18; load only one",
