@@ -78,11 +78,7 @@ final class TimeMappings {
 
     /** Converts a source's Timestamp, Date or Time to the JSON text of a time; empty if the kind cannot hold it. */
     static Optional<String> toText(Kind kind, Date date) {
-        // java.sql.Timestamp has nanoseconds, and the other JDBC types do not support toInstant.
-        Instant instant = date.getClass().getName().equals("java.sql.Timestamp") && kind.isTimeStruct()
-                ? date.toInstant()
-                : Instant.ofEpochMilli(date.getTime());
-        return toText(kind, instant);
+        return toText(kind, kind.isTimeStruct() ? toInstant(date) : Instant.ofEpochMilli(date.getTime()));
     }
 
     /** Converts an instant, which stands for a local time in UTC, as {@link #toText(Kind, Date)} does. */
@@ -91,19 +87,28 @@ final class TimeMappings {
         return switch (TimeFormat.of(kind).syntax()) {
             case TIMESTAMP, ZONED_TIMESTAMP -> Optional.of(instant.toString());
             case LOCAL_TIMESTAMP -> Optional.of(utc.toString());
-            case DATE -> {
-                if (!utc.toLocalTime().equals(LocalTime.MIDNIGHT)) {
-                    throw new IllegalArgumentException("a date must be at midnight UTC, but was " + instant);
-                }
-                yield Optional.of(utc.toLocalDate().toString());
-            }
-            case TIME_OF_DAY -> {
-                if (!utc.toLocalDate().equals(LocalDate.EPOCH)) {
-                    throw new IllegalArgumentException("a time of day must be on 1970-01-01 UTC, but was " + instant);
-                }
-                yield Optional.of(utc.toLocalTime().toString());
-            }
+            case DATE -> Optional.of(toDate(instant).toString());
+            case TIME_OF_DAY -> Optional.of(toTimeOfDay(instant).toString());
             case DURATION -> Optional.empty();
         };
+    }
+
+    static Instant toInstant(Date date) {
+        // java.sql.Timestamp has nanoseconds, and the other JDBC types do not support toInstant.
+        return date.getClass().getName().equals("java.sql.Timestamp") ? date.toInstant() : Instant.ofEpochMilli(date.getTime());
+    }
+
+    static LocalDate toDate(Instant instant) {
+        if (!LocalTime.ofInstant(instant, ZoneOffset.UTC).equals(LocalTime.MIDNIGHT)) {
+            throw new IllegalArgumentException("a date must be at midnight UTC, but was " + instant);
+        }
+        return LocalDate.ofInstant(instant, ZoneOffset.UTC);
+    }
+
+    static LocalTime toTimeOfDay(Instant instant) {
+        if (!LocalDate.ofInstant(instant, ZoneOffset.UTC).equals(LocalDate.EPOCH)) {
+            throw new IllegalArgumentException("a time of day must be on 1970-01-01 UTC, but was " + instant);
+        }
+        return LocalTime.ofInstant(instant, ZoneOffset.UTC);
     }
 }
