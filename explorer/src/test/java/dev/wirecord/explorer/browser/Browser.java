@@ -139,6 +139,20 @@ final class Browser {
         await(() -> Boolean.TRUE.equals(script("return window.tapped")));
     }
 
+    /** Drags the mouse from the middle of one element to the middle of another, and returns what Copy and Paste then insert. */
+    String dragAndCopy(WebElement from, WebElement to) {
+        script("getSelection().removeAllRanges(); arguments[0].scrollIntoView({block: 'center'})", from);
+        new Actions(driver, Duration.ZERO).clickAndHold(from).moveByOffset(1, 0).moveToElement(to).release().perform();
+        edit("copy");
+        script("window.pasted = document.body.appendChild(document.createElement('textarea')); pasted.focus()");
+        edit("paste");
+        return (String) script("pasted.remove(); return pasted.value");
+    }
+
+    private void edit(String command) {
+        cdp("Input.dispatchKeyEvent", Map.of("type", "keyDown", "commands", List.of(command)));
+    }
+
     void press(Keys... keys) {
         for (Keys key : keys) {
             new Actions(driver).sendKeys(key).perform();

@@ -9,6 +9,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SmallestMessage;
 import dev.wirecord.explorer.input.BytesText;
 import dev.wirecord.explorer.input.InputException;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -120,6 +121,23 @@ class MessageTest {
             byte[] request = SmallestMessage.request(CodecRegistry.load(), 25, 4);
             assertArrayEquals(request, BytesText.read(copied).bytes(), copied);
             assertEquals(width < 500 ? 4 : 2, copied.strip().lines().count(), copied);
+        } finally {
+            browser.resize();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {390, 800, 1100, 1400})
+    void draggedBytesAreReadInFull(int width) {
+        message = "#request";
+        browser.resize(width, 900);
+        try {
+            List<String> bytes = browser.visibleTexts("#request [role=gridcell]");
+            for (int[] range : new int[][] {{0, bytes.size() - 1}, {0, 20}, {5, 10}, {13, 18}, {16, 40}}) {
+                String copied = browser.dragAndCopy(cell(range[0]), cell(range[1]));
+
+                assertEquals(String.join("", bytes.subList(range[0], range[1] + 1)), HexFormat.of().formatHex(BytesText.read(copied).bytes()), copied);
+            }
         } finally {
             browser.resize();
         }

@@ -79,7 +79,7 @@ final class DumpReader {
                 last.isRepeated = true;
             } else {
                 DumpRow row = DumpRow.of(lines, i);
-                if (row != null && (row.isEnd() || rows.hasBytes(row))) {
+                if (row != null && (row.isEnd() || rows.hasBytes(row) || endsSelection(row))) {
                     take(row);
                     isInterrupted = false;
                 } else {
@@ -90,6 +90,12 @@ final class DumpReader {
         end(one);
         end(other);
         return pieces();
+    }
+
+    /** Returns whether a row has only the next offset, as when a selection ends before the row's first byte. */
+    private boolean endsSelection(DumpRow row) {
+        DumpRow before = last == null ? null : last.before;
+        return row.isOffsetOnly() && before != null && rows.has(before, row.behind(before, radix));
     }
 
     private List<Piece> pieces() {
@@ -217,7 +223,7 @@ final class DumpReader {
                     lines.start(marker),
                     "Line " + (marker + 1) + " marks a repetition, but no offset follows to determine its length.");
         }
-        if (!track.before.isEnd()) {
+        if (!track.before.isOffsetOnly()) {
             byte[] row = rows.last(track.before, track.width);
             track.append(row);
         }

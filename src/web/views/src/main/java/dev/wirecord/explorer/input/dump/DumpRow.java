@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record DumpRow(
         String text, int number, int indent, String offset, boolean isPrefixed, boolean isMarked, int from, int to) {
 
-    private static final int FEWEST_DIGITS = 4;
+    static final int FEWEST_DIGITS = 4;
     private static final int MAX_DIGITS = 20;
 
     /** Digits of an offset that stands alone, behind the last byte. */
@@ -69,7 +69,16 @@ record DumpRow(
 
     /** Whether there is an offset alone, as behind the last byte. */
     boolean isEnd() {
-        return offset.length() >= SHORTEST_END && from == to;
+        return offset.length() >= SHORTEST_END && isOffsetOnly();
+    }
+
+    boolean isOffsetOnly() {
+        return from == to;
+    }
+
+    /** Returns the offset as a hexadecimal number, or -1 if it is too large. */
+    long hexOffset() {
+        return value(offset, 16);
     }
 
     boolean isAtZero() {

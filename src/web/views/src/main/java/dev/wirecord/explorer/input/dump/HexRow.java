@@ -81,6 +81,34 @@ final class HexRow {
         return count == 0 ? 0 : sizes[0];
     }
 
+    /** Returns the number of bytes in all groups. */
+    int size() {
+        return count == 0 ? 0 : sizes[count - 1];
+    }
+
+    /** Returns how many groups at the start of the row have one byte each. */
+    int singleBytes() {
+        int groups = 0;
+        while (groups < count && sizes[groups] == groups + 1) {
+            groups++;
+        }
+        return groups;
+    }
+
+    byte[] first(int size) {
+        return Arrays.copyOf(bytes, size);
+    }
+
+    /** Returns the number of bytes before a text column that may also show earlier bytes, or 0 without such a column. */
+    int sizeBeforeWiderText() {
+        for (int i = count - 1; i >= 0; i--) {
+            if (isBeforeGap(i, 2) && TextColumn.endsWith(bytes, sizes[i], text, ends[i], row.to())) {
+                return sizes[i];
+            }
+        }
+        return 0;
+    }
+
     /** Whether the bytes are there as text, too. */
     boolean hasText() {
         return findText(false) != NONE;

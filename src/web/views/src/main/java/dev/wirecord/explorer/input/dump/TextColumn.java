@@ -17,6 +17,16 @@ final class TextColumn {
                 || (isFramed(text, start, to) && isTextOf(bytes, count, text, start + 1, to - 1));
     }
 
+    /** Returns whether a column's end shows these bytes. Its frame alone is proof enough, because the bytes may be spaces. */
+    static boolean endsWith(byte[] bytes, int count, String text, int from, int to) {
+        int start = TextLines.skipSpaces(text, from, to);
+        boolean isShown = isFramed(text, start, to);
+        for (int at = start; at < to && !isShown; at++) {
+            isShown = isTextOf(bytes, count, text, at, to);
+        }
+        return isShown;
+    }
+
     private static boolean isTextOf(byte[] bytes, int count, String text, int from, int to) {
         int at = from;
         boolean isSeen = false;
