@@ -48,8 +48,16 @@ final class CatalogSchemas {
     }
 
     private static MessageSchema retired(CodecEntry entry, String about) {
-        return new MessageSchema(entry.name(), entry.type(), entry.apiKey(), entry.versions(), entry.flexible(), List.of(),
-                /* latestVersionUnstable= */ false, StructSchema.of(entry.name()), about);
+        return new MessageSchema(
+                entry.name(),
+                entry.type(),
+                entry.apiKey(),
+                entry.versions(),
+                entry.flexible(),
+                List.of(),
+                /* latestVersionUnstable= */ false,
+                StructSchema.of(entry.name()),
+                about);
     }
 
     private static boolean isSameMessage(MessageSchema given, MessageSchema kafka) {

@@ -142,7 +142,12 @@ final class Browser {
     /** Drags the mouse from the middle of one element to the middle of another, and returns what Copy and Paste then insert. */
     String dragAndCopy(WebElement from, WebElement to) {
         script("getSelection().removeAllRanges(); arguments[0].scrollIntoView({block: 'center'})", from);
-        new Actions(driver, Duration.ZERO).clickAndHold(from).moveByOffset(1, 0).moveToElement(to).release().perform();
+        new Actions(driver, Duration.ZERO)
+                .clickAndHold(from)
+                .moveByOffset(1, 0)
+                .moveToElement(to)
+                .release()
+                .perform();
         edit("copy");
         script("window.pasted = document.body.appendChild(document.createElement('textarea')); pasted.focus()");
         edit("paste");

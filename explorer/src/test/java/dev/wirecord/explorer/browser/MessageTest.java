@@ -136,7 +136,10 @@ class MessageTest {
             for (int[] range : new int[][] {{0, bytes.size() - 1}, {0, 20}, {5, 10}, {13, 18}, {16, 40}}) {
                 String copied = browser.dragAndCopy(cell(range[0]), cell(range[1]));
 
-                assertEquals(String.join("", bytes.subList(range[0], range[1] + 1)), HexFormat.of().formatHex(BytesText.read(copied).bytes()), copied);
+                assertEquals(
+                        String.join("", bytes.subList(range[0], range[1] + 1)),
+                        HexFormat.of().formatHex(BytesText.read(copied).bytes()),
+                        copied);
             }
         } finally {
             browser.resize();

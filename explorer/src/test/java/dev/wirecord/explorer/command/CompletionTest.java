@@ -47,8 +47,10 @@ class CompletionTest {
     /** Completes the words, and expands a shell expression. */
     private static String evaluate(String expression, String... words) throws IOException {
         String line = Stream.of(words).map(word -> "'" + word + "'").collect(Collectors.joining(" "));
-        String commands = RECORD_COMPOPT + "source " + quote(script) + "\nCOMP_WORDS=(wirecord " + line + ")\nCOMP_CWORD=" + words.length
-                + "\n$(complete -p wirecord | sed 's/.*-F \\([^ ]*\\).*/\\1/') 2>/dev/null\necho \"" + expression + "\"";
+        String commands = RECORD_COMPOPT + "source " + quote(script) + "\nCOMP_WORDS=(wirecord " + line
+                + ")\nCOMP_CWORD=" + words.length
+                + "\n$(complete -p wirecord | sed 's/.*-F \\([^ ]*\\).*/\\1/') 2>/dev/null\necho \"" + expression
+                + "\"";
         Process bash = new ProcessBuilder("bash", "-c", commands).start();
         return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }

@@ -37,10 +37,15 @@ class KafkaSchemaFilesTest {
 
     @BeforeAll
     static void extract() throws Exception {
-        Path jar = Path.of(ApiKeys.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path jar = Path.of(ApiKeys.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
         try (FileSystem zip = FileSystems.newFileSystem(jar);
                 Stream<Path> files = Files.list(zip.getPath("common/message"))) {
-            List<Path> schemas = files.filter(file -> file.toString().endsWith(".json")).toList();
+            List<Path> schemas =
+                    files.filter(file -> file.toString().endsWith(".json")).toList();
             assertEquals(203, schemas.size());
             for (Path file : schemas) {
                 Files.copy(file, kafka.resolve(file.getFileName().toString()));
@@ -56,14 +61,18 @@ class KafkaSchemaFilesTest {
     }
 
     private static List<String> customNames(Path... directories) {
-        return SchemaDirectories.read(List.of(directories)).stream().map(MessageSchema::name).toList();
+        return SchemaDirectories.read(List.of(directories)).stream()
+                .map(MessageSchema::name)
+                .toList();
     }
 
     private Run explainCommitMarker(Path schemas) throws IOException {
-        MemoryRecords marker = MemoryRecords.withEndTransactionMarker(7, (short) 0, new EndTransactionMarker(ControlRecordType.COMMIT, 5));
+        MemoryRecords marker = MemoryRecords.withEndTransactionMarker(
+                7, (short) 0, new EndTransactionMarker(ControlRecordType.COMMIT, 5));
         Path partition = Files.createDirectories(directory.resolve("orders-0"));
         Path segment = Files.write(partition.resolve("00000000000000000000.log"), Utils.toArray(marker.buffer()));
-        return Run.of("explain", "-f", segment.toString(), "--schemas=" + schemas).expect(0);
+        return Run.of("explain", "-f", segment.toString(), "--schemas=" + schemas)
+                .expect(0);
     }
 
     @Test
@@ -83,7 +92,8 @@ class KafkaSchemaFilesTest {
             FetchRequest     | 'The '           | 'The   '
             SyncGroupRequest | "bytes"          | "bytes", "zeroCopy": true
             """)
-    void whitespaceMissingCommentsAndZeroCopyAreIgnored(String message, String regex, String replacement) throws IOException {
+    void whitespaceMissingCommentsAndZeroCopyAreIgnored(String message, String regex, String replacement)
+            throws IOException {
         edit(message, regex, replacement);
 
         assertEquals(List.of(), customNames(directory, kafka));
@@ -117,7 +127,10 @@ class KafkaSchemaFilesTest {
     @Test
     void aChangedRecordIsReportedUntilItIsRenamed() throws IOException {
         edit("EndTxnMarker", "CoordinatorEpoch", "Epoch");
-        assertContains(explainCommitMarker(directory).err(), "Kafka's EndTxnMarker will not be decoded", "the same name but another schema");
+        assertContains(
+                explainCommitMarker(directory).err(),
+                "Kafka's EndTxnMarker will not be decoded",
+                "the same name but another schema");
 
         edit("EndTxnMarker", "EndTxnMarker", "ForkMarker");
         Run renamed = explainCommitMarker(directory);
@@ -132,8 +145,10 @@ class KafkaSchemaFilesTest {
 
     @Test
     void serveAcceptsAProjectThatImportsAKafkaRecord() throws Exception {
-        String source = Repository.read("src/it/projects/schemas/src/main/java/org/example/parking/kafka/package-info.java");
-        String classes = CompiledProject.compile(directory, "package-info", source).option("--class-path");
+        String source =
+                Repository.read("src/it/projects/schemas/src/main/java/org/example/parking/kafka/package-info.java");
+        String classes =
+                CompiledProject.compile(directory, "package-info", source).option("--class-path");
 
         try (RunningCommand serve = RunningCommand.start("serve", "--port=0", classes)) {
             assertContains(serve.page("ConsumerProtocolAssignment.html"), "AssignedPartitions");
@@ -143,6 +158,7 @@ class KafkaSchemaFilesTest {
 
     private static void assertSelectable(String option, String className) {
         assertContains(Run.of("schema", className, option).expect(0).out(), "AssignedPartitions");
-        Run.of("explain", "0000000e 0012 0000 00000007 0004 74657374", "--value=orders=" + className, option).expect(0);
+        Run.of("explain", "0000000e 0012 0000 00000007 0004 74657374", "--value=orders=" + className, option)
+                .expect(0);
     }
 }

@@ -147,7 +147,8 @@ class ReplacedApiTest {
 
         try (RunningCommand mock = RunningCommand.start("mock", "--port=0", "--load=" + file, project.option(option))) {
             String broker = mock.await("start at (\\S+)\\. ");
-            Run metadata = Run.of("send", broker, "Metadata", "{\"topics\":null}", "--json").expect(0);
+            Run metadata = Run.of("send", broker, "Metadata", "{\"topics\":null}", "--json")
+                    .expect(0);
 
             assertEquals("1", mock.await("Loaded (\\d+) record batches"));
             assertEquals("orders", metadata.json().requiredAt("/topics/0/name").asText());

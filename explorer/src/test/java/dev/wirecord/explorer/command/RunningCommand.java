@@ -60,7 +60,8 @@ final class RunningCommand implements AutoCloseable {
 
     /** Waits for {@code serve} to start, and returns the HTML of one of its pages. */
     String page(String path) throws IOException, InterruptedException {
-        try (InputStream page = URI.create(await("(http://[^/\\s]+/)") + path).toURL().openStream()) {
+        try (InputStream page =
+                URI.create(await("(http://[^/\\s]+/)") + path).toURL().openStream()) {
             return new String(page.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

@@ -38,11 +38,14 @@ class SamplesTest {
         try (RunningCommand serve = RunningCommand.start("serve", "-cp", CLASSES, "--port", "0")) {
             String[] tables = serve.page("index.html").split("</table>", 2);
 
-            assertContains(tables[0], "Your messages", "\"PlaceOrder.html", "\"AddOffsetsToTxn.html", "replaces Kafka's");
+            assertContains(
+                    tables[0], "Your messages", "\"PlaceOrder.html", "\"AddOffsetsToTxn.html", "replaces Kafka's");
             assertContains(tables[1], "\"Produce.html", "\"EndTxnMarker.html");
             assertFalse(tables[1].contains("\"AddOffsetsToTxn.html"));
             for (String page : List.of("AddOffsetsToTxn-v0.html", "AddOffsetsToTxn-versions.html")) {
-                assertContains(serve.page(page), "AddOffsetsToTxnRequest and AddOffsetsToTxnResponse are your messages, not Kafka's.");
+                assertContains(
+                        serve.page(page),
+                        "AddOffsetsToTxnRequest and AddOffsetsToTxnResponse are your messages, not Kafka's.");
             }
         }
     }

@@ -95,7 +95,9 @@ final class TimeMappings {
 
     static Instant toInstant(Date date) {
         // java.sql.Timestamp has nanoseconds, and the other JDBC types do not support toInstant.
-        return date.getClass().getName().equals("java.sql.Timestamp") ? date.toInstant() : Instant.ofEpochMilli(date.getTime());
+        return date.getClass().getName().equals("java.sql.Timestamp")
+                ? date.toInstant()
+                : Instant.ofEpochMilli(date.getTime());
     }
 
     static LocalDate toDate(Instant instant) {

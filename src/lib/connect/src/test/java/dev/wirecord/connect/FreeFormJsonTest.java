@@ -51,8 +51,11 @@ class FreeFormJsonTest {
     }
 
     static Stream<Arguments> scalars() {
-        Schema decimal = SchemaBuilder.struct().name("io.debezium.data.VariableScaleDecimal")
-                .field("scale", Schema.INT32_SCHEMA).field("value", Schema.BYTES_SCHEMA).build();
+        Schema decimal = SchemaBuilder.struct()
+                .name("io.debezium.data.VariableScaleDecimal")
+                .field("scale", Schema.INT32_SCHEMA)
+                .field("value", Schema.BYTES_SCHEMA)
+                .build();
         return Stream.of(
                 arguments(Schema.FLOAT32_SCHEMA, 19.99f, "19.99"),
                 arguments(Timestamp.SCHEMA, date(TIMESTAMP), '"' + TIMESTAMP + '"'),
@@ -70,7 +73,8 @@ class FreeFormJsonTest {
                 .field("b", SchemaBuilder.array(schema).build())
                 .field("c", SchemaBuilder.map(Schema.STRING_SCHEMA, schema).build())
                 .build();
-        Struct details = new Struct(container).put("a", value).put("b", List.of(value)).put("c", Map.of("d", value));
+        Struct details =
+                new Struct(container).put("a", value).put("b", List.of(value)).put("c", Map.of("d", value));
 
         assertEquals("{\"a\":%s,\"b\":[%s],\"c\":{\"d\":%s}}".formatted(json, json, json), storedJson(details));
     }

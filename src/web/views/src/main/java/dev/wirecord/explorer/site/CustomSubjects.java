@@ -35,7 +35,9 @@ final class CustomSubjects {
         List<String> names = customMessages(subject);
         return replacedApi(subject)
                 .map(api -> String.join(" and ", names)
-                        + (names.size() == 1 ? " is your message, not Kafka's. It has" : " are your messages, not Kafka's. They have")
+                        + (names.size() == 1
+                                ? " is your message, not Kafka's. It has"
+                                : " are your messages, not Kafka's. They have")
                         + " the API key of Kafka's " + api + ".")
                 .orElse("");
     }
@@ -44,10 +46,15 @@ final class CustomSubjects {
         if (!subject.isFramed() || !contains(subject)) {
             return Optional.empty();
         }
-        return Releases.apis().stream().filter(api -> Releases.hasApi(api, subject.apiKey())).findFirst();
+        return Releases.apis().stream()
+                .filter(api -> Releases.hasApi(api, subject.apiKey()))
+                .findFirst();
     }
 
     private List<String> customMessages(Subject subject) {
-        return subject.messages().stream().map(MessageSchema::name).filter(customNames::contains).toList();
+        return subject.messages().stream()
+                .map(MessageSchema::name)
+                .filter(customNames::contains)
+                .toList();
     }
 }

@@ -103,8 +103,21 @@ public final class Site {
     private String index() {
         IndexPage page = new IndexPage(customSubjects.excludeFrom(apis), customSubjects.excludeFrom(others), retired);
         List<Subject> own = subjects().filter(customSubjects::contains).toList();
-        List<Subject> replacements = own.stream().filter(customSubjects::isReplacement).toList();
-        return Templates.render("index", Map.of("page", page, "custom", custom, "messageNames", search.messageNames(), "own", own, "replacements", replacements));
+        List<Subject> replacements =
+                own.stream().filter(customSubjects::isReplacement).toList();
+        return Templates.render(
+                "index",
+                Map.of(
+                        "page",
+                        page,
+                        "custom",
+                        custom,
+                        "messageNames",
+                        search.messageNames(),
+                        "own",
+                        own,
+                        "replacements",
+                        replacements));
     }
 
     private String comparison(ComparisonPage page) {
@@ -119,7 +132,8 @@ public final class Site {
                         && !MessageAbout.documentation(message).isBlank())
                 .toList();
         String notice = customSubjects.notice(page.subject());
-        return Templates.render("version", Map.of("page", page, "custom", custom, "documented", documented, "notice", notice));
+        return Templates.render(
+                "version", Map.of("page", page, "custom", custom, "documented", documented, "notice", notice));
     }
 
     private String render(String template, Object page) {

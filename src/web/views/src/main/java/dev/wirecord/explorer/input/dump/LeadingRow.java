@@ -40,7 +40,8 @@ record LeadingRow(DumpRow row, HexRow hex, boolean isSplit) {
             at++;
         }
         boolean isSplit = (at - start) % 2 != 0;
-        DumpRow row = new DumpRow(text, index + 1, 0, "", /* isPrefixed= */ false, /* isMarked= */ false, isSplit ? at : start, end);
+        DumpRow row = new DumpRow(
+                text, index + 1, 0, "", /* isPrefixed= */ false, /* isMarked= */ false, isSplit ? at : start, end);
         HexRow hex = new HexRow(row);
         LeadingRow leading = new LeadingRow(row, hex, isSplit);
         boolean hasBytes = leading.hasText() || (!hex.isEmpty() && DumpText.isHex(lines, index) && !leading.isRuler());
@@ -73,7 +74,8 @@ record LeadingRow(DumpRow row, HexRow hex, boolean isSplit) {
 
     /** Returns whether a row has the same format, and an offset that leaves room for earlier bytes. */
     boolean canPrecede(DumpRow next) {
-        boolean hasSingleBytes = hex.singleBytes() >= size() && (next.isOffsetOnly() || new HexRow(next).firstGroup() == 1);
+        boolean hasSingleBytes =
+                hex.singleBytes() >= size() && (next.isOffsetOnly() || new HexRow(next).firstGroup() == 1);
         return !next.isAtZero() && (next.isMarked() || hasSingleBytes);
     }
 

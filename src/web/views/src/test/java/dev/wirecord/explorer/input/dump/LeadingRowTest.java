@@ -23,25 +23,25 @@ class LeadingRowTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-                """
+    @ValueSource(strings = {"""
                 0000 00 00 00 31 00 0c 00 04 00 01 02 03 00 09 62 20 |...1..........b |
                 0010 6c 6c 69 6e 67 2d 31 00 08 62 69 6c 6c 69 6e 67 |lling-1..billing|
                 0020 00 00 00 05 0f |.....|
-                """,
-                """
+                """, """
                 0000 00 00 00 31 00 0c 00 04 00 01 02 03 00 09 62 20
                 0010 6c 6c 69 6e 67 2d 31 00 08 62 69 6c 6c 69 6e 67
                 0020 00 00 00 05 0f
-                """,
-                """
+                """, """
                 0000 00 00 00 31 00 0c 00 04
                 0008 00 01 02 03 00 09 62 20
                 0010 6c 6c 69 6e 67 2d 31 00
                 0018 08 62 69
                 """})
     void readsEverySelectionOfAPage(String grid) {
-        List<MatchResult> cells = Pattern.compile("(?<= )\\p{XDigit}{2}(?=\\s)").matcher(grid).results().toList();
+        List<MatchResult> cells = Pattern.compile("(?<= )\\p{XDigit}{2}(?=\\s)")
+                .matcher(grid)
+                .results()
+                .toList();
         for (int first = 0; first < cells.size(); first++) {
             StringBuilder expected = new StringBuilder();
             for (MatchResult last : cells.subList(first, cells.size())) {
@@ -55,7 +55,8 @@ class LeadingRowTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
+    @ValueSource(
+            strings = {
                 "0002 6d65  ..............me\n00000010: 0002 67    ..g",
                 "00 02 6d 65  |..............me|\n00000010  00 02 67    |..g|\n00000013",
                 "00 02 6d 65   ..............me\n0010   00 02 67    ..g",
@@ -63,13 +64,15 @@ class LeadingRowTest {
                 "00 02 6d 65\n0000020 00 02 67\n0000023",
                 "00 02 6d 65 00 02 67 |...........me..g|",
                 "00 02 6d 65 00 02 67 |...........me..g|\n0010 ",
-                "00 02 6d\n0008 65 00 02 67\n000c "})
+                "00 02 6d\n0008 65 00 02 67\n000c "
+            })
     void readsOtherDumpsAndOtherEndsOfASelection(String selection) {
         assertEquals("00026d65000267", parse(selection));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {RULER, RULER + "  0123456789ABCDEF", RULER + "  Decoded text", "2026-12-23", "16 bytes skipped"})
+    @ValueSource(
+            strings = {RULER, RULER + "  0123456789ABCDEF", RULER + "  Decoded text", "2026-12-23", "16 bytes skipped"})
     void aHeadingIsNoRow(String heading) {
         assertEquals("6d65", parse(heading + "\n0010 6d 65 |me|"));
     }
@@ -80,14 +83,16 @@ class LeadingRowTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
+    @ValueSource(
+            strings = {
                 // The second line of this ListGroups request starts with its API key.
                 "00 00 00 0a\n0010 00 00 00 00 00 07 ff ff",
                 "00 00 00 0e\n0012 00 00",
                 "0000000e\n0010 0000",
                 "01\n0008 61 62\n00 00",
                 "01\n0008",
-                "30  30"})
+                "30  30"
+            })
     void plainHexKeepsAllItsDigits(String hex) {
         assertEquals(hex.replaceAll("\\s", ""), parse(hex));
     }
@@ -97,6 +102,8 @@ class LeadingRowTest {
     void rejectsASelectionThatStartsBetweenDigits(String start) {
         String selection = start + " 00 0c 00 04 00 00 00 2a 00 09 62 69 |...1.......*..bi|\n0010 6c 6c |ll|";
 
-        assertEquals("Line 1 must start with a whole byte or a whole offset.", assertThrows(InputException.class, () -> parse(selection)).getMessage());
+        assertEquals(
+                "Line 1 must start with a whole byte or a whole offset.",
+                assertThrows(InputException.class, () -> parse(selection)).getMessage());
     }
 }
