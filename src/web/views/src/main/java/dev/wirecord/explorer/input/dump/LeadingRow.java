@@ -23,7 +23,7 @@ record LeadingRow(DumpRow row, HexRow hex, boolean isSplit) {
     private static final int MAX_LINE_LENGTH = 400;
 
     /** The bytes in a row of a narrow page. All offsets of a page are multiples of it. */
-    private static final int NARROW_ROW = 8;
+    static final int NARROW_ROW = 8;
 
     private static final int WIDE_ROW = 16;
 
@@ -44,8 +44,8 @@ record LeadingRow(DumpRow row, HexRow hex, boolean isSplit) {
                 text, index + 1, 0, "", /* isPrefixed= */ false, /* isMarked= */ false, isSplit ? at : start, end);
         HexRow hex = new HexRow(row);
         LeadingRow leading = new LeadingRow(row, hex, isSplit);
-        boolean hasBytes = leading.hasText() || (!hex.isEmpty() && DumpText.isHex(lines, index) && !leading.isRuler());
-        return hasBytes ? leading : null;
+        boolean hasBytes = leading.hasText() || (!hex.isEmpty() && DumpText.isHex(lines, index));
+        return hasBytes && !leading.isRuler() ? leading : null;
     }
 
     /** Returns whether the row ends with a text column between bars, which plain hex cannot have. */
@@ -69,7 +69,8 @@ record LeadingRow(DumpRow row, HexRow hex, boolean isSplit) {
                 return false;
             }
         }
-        return columns.length >= NARROW_ROW;
+        // A ruler can have a heading above the text column, but that does not show these bytes.
+        return hasText() ? columns.length >= WIDE_ROW && !hex.hasText() : columns.length >= NARROW_ROW;
     }
 
     /** Returns whether a row has the same format, and an offset that leaves room for earlier bytes. */

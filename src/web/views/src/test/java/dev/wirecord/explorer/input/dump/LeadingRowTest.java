@@ -63,8 +63,7 @@ class LeadingRowTest {
                 "0002 6d65\n\t0x0010:  0002 67",
                 "00 02 6d 65\n0000020 00 02 67\n0000023",
                 "00 02 6d 65 00 02 67 |...........me..g|",
-                "00 02 6d 65 00 02 67 |...........me..g|\n0010 ",
-                "00 02 6d\n0008 65 00 02 67\n000c "
+                "00 02 6d 65 00 02 67 |...........me..g|\n0010 "
             })
     void readsOtherDumpsAndOtherEndsOfASelection(String selection) {
         assertEquals("00026d65000267", parse(selection));
@@ -72,9 +71,21 @@ class LeadingRowTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {RULER, RULER + "  0123456789ABCDEF", RULER + "  Decoded text", "2026-12-23", "16 bytes skipped"})
+            strings = {
+                RULER,
+                RULER + "  0123456789ABCDEF",
+                RULER + " |0123456789ABCDEF|",
+                RULER + "  Decoded text",
+                "2026-12-23",
+                "16 bytes skipped"
+            })
     void aHeadingIsNoRow(String heading) {
         assertEquals("6d65", parse(heading + "\n0010 6d 65 |me|"));
+    }
+
+    @Test
+    void aSelectionCanEndWithAnOffset() {
+        assertEquals("046c6c696e672d3100", parse("04\n0008 6c 6c 69 6e 67 2d 31 00\n0010 "));
     }
 
     @Test
@@ -91,6 +102,7 @@ class LeadingRowTest {
                 "0000000e\n0010 0000",
                 "01\n0008 61 62\n00 00",
                 "01\n0008",
+                "0001 61 62 63 64\n0005",
                 "30  30"
             })
     void plainHexKeepsAllItsDigits(String hex) {
