@@ -5,11 +5,12 @@
 @import java.util.List
 @param VersionPage page
 @param boolean custom = false
+@param boolean isOwn = false
 @param String notice = ""
 @param List<MessageSchema> documented = List.of()
 !{var subject = page.subject();}
 @template.layout(custom = custom, title = subject.name() + " v" + page.version(), description = "Version " + page.version() + " of " + subject.name() + ", byte by byte.", content = @`
-<p class="crumb"><a href="index.html">${subject.isApi() && !custom ? "All Kafka APIs" : "All messages"}</a></p>
+<p class="crumb"><a href="index.html">${subject.isApi() && !custom && !isOwn ? "All Kafka APIs" : "All messages"}</a></p>
 <h1>${subject.name()} <span class="version">v${page.version()}</span></h1>@if(!notice.isEmpty())
 <p class="lead" role="note"><strong>${notice}</strong></p>@endif
 @for(var message : documented)

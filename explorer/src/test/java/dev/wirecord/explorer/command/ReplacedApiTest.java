@@ -180,6 +180,7 @@ class ReplacedApiTest {
             assertContains(serve.page("Metadata.html"), ">MetadataResponse is your message, not Kafka's.");
             assertContains(serve.page("Pulse.html"), "It has the API key of Kafka's Heartbeat.");
             assertContains(serve.page("LeaderAndIsr.html"), "It has the API key of Kafka's LeaderAndIsr.");
+            assertContains(serve.page("Ping.html"), ">All messages</a>");
             assertFalse(serve.page("Ping.html").contains("not Kafka's"));
             assertFalse(serve.page("Produce.html").contains("not Kafka's"));
         }

@@ -121,8 +121,9 @@ public final class Site {
     }
 
     private String comparison(ComparisonPage page) {
+        boolean isOwn = customSubjects.contains(page.subject());
         String notice = customSubjects.notice(page.subject());
-        return Templates.render("comparison", Map.of("page", page, "custom", custom, "notice", notice));
+        return Templates.render("comparison", Map.of("page", page, "custom", custom, "isOwn", isOwn, "notice", notice));
     }
 
     /** Only custom messages have a description: the comments of Kafka's schemas are notes about versions. */
@@ -131,9 +132,11 @@ public final class Site {
                 .filter(message -> customNames.contains(message.name())
                         && !MessageAbout.documentation(message).isBlank())
                 .toList();
+        boolean isOwn = customSubjects.contains(page.subject());
         String notice = customSubjects.notice(page.subject());
         return Templates.render(
-                "version", Map.of("page", page, "custom", custom, "documented", documented, "notice", notice));
+                "version",
+                Map.of("page", page, "custom", custom, "documented", documented, "isOwn", isOwn, "notice", notice));
     }
 
     private String render(String template, Object page) {
