@@ -7,8 +7,10 @@
 !{var versions = subject.versions();}
 @template.layout(custom = custom, title = subject.name() + ", versions compared", description = "What changed between the versions of " + subject.name() + ".", content = @`
 <p class="crumb"><a href="index.html">${subject.isApi() && !custom && !isOwn ? "All Kafka APIs" : "All messages"}</a></p>
-<h1>${subject.name()} <span class="version">versions compared</span></h1>@if(!notice.isEmpty())
-<p class="lead" role="note"><strong>${notice}</strong></p>@endif
+<h1>${subject.name()} <span class="version">versions compared</span></h1>
+@if(!notice.isEmpty())
+<p class="lead" role="note"><strong>${notice}</strong></p>
+@endif
 <nav class="versions" aria-label="Versions">
 <ol>
 @for(var version : versions)

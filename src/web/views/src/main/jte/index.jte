@@ -8,7 +8,8 @@
 @param Map<String, String> messageNames = Map.of()
 @param List<Subject> own = List.of()
 @param List<Subject> replacements = List.of()
-!{var hasCustom = custom || !own.isEmpty();}@template.layout(custom = custom, title = hasCustom ? "All messages" : "All Kafka APIs", description = hasCustom ? "Every version of every message, byte by byte." : "Every API of Kafka, in every version, byte by byte.", content = @`
+!{var hasCustom = custom || !own.isEmpty();}
+@template.layout(custom = custom, title = hasCustom ? "All messages" : "All Kafka APIs", description = hasCustom ? "Every version of every message, byte by byte." : "Every API of Kafka, in every version, byte by byte.", content = @`
 @if(hasCustom)
 <h1>All messages</h1>
 <p class="lead">Every version of every message: its fields, its encoding byte by byte, and what changed between versions.</p>
@@ -22,7 +23,8 @@
 <p id="found" role="status" data-thing="message"></p>
 <p><a id="more" href="search.html">${custom ? "Search fields as well" : "Search fields, errors and KIPs as well"}</a></p>
 </div>
-@if(!own.isEmpty())<div class="scroll" role="region" aria-labelledby="own" tabindex="0">
+@if(!own.isEmpty())
+<div class="scroll" role="region" aria-labelledby="own" tabindex="0">
 <table class="list">
 <caption id="own">Your messages</caption>
 <thead><tr><th scope="col" class="number">Key</th><th scope="col">Name</th><th scope="col">Kind</th><th scope="col">Versions</th><th scope="col">Flexible</th></tr></thead>
@@ -35,7 +37,8 @@
 </tbody>
 </table>
 </div>
-@endif@if(!custom || !page.apis().isEmpty())
+@endif
+@if(!custom || !page.apis().isEmpty())
 <div class="scroll" role="region" aria-labelledby="apis" tabindex="0">
 <table class="list">
 <caption id="apis">${own.isEmpty() ? "APIs" : "Kafka APIs"}</caption>

@@ -11,8 +11,10 @@
 !{var subject = page.subject();}
 @template.layout(custom = custom, title = subject.name() + " v" + page.version(), description = "Version " + page.version() + " of " + subject.name() + ", byte by byte.", content = @`
 <p class="crumb"><a href="index.html">${subject.isApi() && !custom && !isOwn ? "All Kafka APIs" : "All messages"}</a></p>
-<h1>${subject.name()} <span class="version">v${page.version()}</span></h1>@if(!notice.isEmpty())
-<p class="lead" role="note"><strong>${notice}</strong></p>@endif
+<h1>${subject.name()} <span class="version">v${page.version()}</span></h1>
+@if(!notice.isEmpty())
+<p class="lead" role="note"><strong>${notice}</strong></p>
+@endif
 @for(var message : documented)
 !{var label = subject.isApi() ? message.name() + ":" : "";}
 @for(var block : TextBlock.split(MessageAbout.documentation(message)))
