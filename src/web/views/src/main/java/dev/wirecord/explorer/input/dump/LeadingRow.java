@@ -84,7 +84,10 @@ record LeadingRow(DumpRow row, HexRow hex, boolean isSplit) {
     boolean isOfPage(DumpRow next) {
         HexRow following = new HexRow(next);
         long offset = next.hexOffset();
+        // In plain hex, "0008" before eight bytes is the length of a string.
+        boolean mayBeLength = following.size() == offset && size() != offset;
         return !isSplit
+                && !mayBeLength
                 && next.offset().length() == DumpRow.FEWEST_DIGITS
                 && offset % NARROW_ROW == 0
                 && size() <= Math.min(offset, WIDE_ROW)

@@ -47,6 +47,11 @@ class LeadingRowTest {
             for (MatchResult last : cells.subList(first, cells.size())) {
                 expected.append(last.group());
                 String selection = grid.substring(cells.get(first).start(), last.end());
+                if (selection.matches("(?:.. ){0,6}..\n0008( ..){8}|(?:.. ){0,14}..\n0010( ..){16}")) {
+                    // This is also plain hex that ends with a string, so the page copies it without the offset.
+                    assertEquals(selection.replaceAll("\\s", ""), parse(selection), selection);
+                    continue;
+                }
 
                 assertEquals(expected.toString(), parse(selection), selection);
                 assertEquals(expected.toString(), parse("\r\n " + selection.replace("\n", "\r\n")), selection);
@@ -101,6 +106,8 @@ class LeadingRowTest {
                 "00 00 00 0e\n0012 00 00",
                 "0000000e\n0010 0000",
                 "01\n0008 61 62\n00 00",
+                // The body of a Metadata request for "my-topic".
+                "00 00 00 01\n0008 6d 79 2d 74 6f 70 69 63",
                 "01\n0008",
                 "0001 61 62 63 64\n0005",
                 "30  30"
