@@ -61,7 +61,7 @@ class KafkaSchemaFilesTest {
     }
 
     private static List<String> customNames(Path... directories) {
-        return SchemaDirectories.read(List.of(directories)).stream()
+        return SchemaDirectories.read(List.of(directories), /* keepsKafkaFiles= */ false).stream()
                 .map(MessageSchema::name)
                 .toList();
     }
@@ -141,6 +141,16 @@ class KafkaSchemaFilesTest {
     @Test
     void anUnchangedFileCanBeSelectedLikeACustomOne() {
         assertSelectable("--schemas=" + kafka, "schemas.ConsumerProtocolAssignment");
+    }
+
+    @Test
+    void aSiteWithoutTheCatalogHasThePagesOfUnchangedFiles(@TempDir Path site) throws IOException {
+        Files.copy(kafka.resolve("MetadataRequest.json"), directory.resolve("MetadataRequest.json"));
+
+        Run run = Run.of("site", "--custom-only", "--schemas=" + directory, "-o", site.toString()).expect(0);
+
+        assertContains(Files.readString(site.resolve("index.html")), "Metadata");
+        assertEquals("", run.err());
     }
 
     @Test
