@@ -77,6 +77,15 @@ class IncrementalBuilder {
         return build;
     }
 
+    /** Treats the sources whose classes a failed build has written as up to date, as Maven does. */
+    final void skipCompiledSources() throws IOException {
+        for (String source : List.copyOf(stale)) {
+            if (checkout.isCompiled(source)) {
+                stale.remove(source);
+            }
+        }
+    }
+
     Build compileStale() throws IOException {
         return compile(checkout, stale);
     }
