@@ -7,5 +7,5 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(int size) {}
- // ^ [LockFile] The wire lock src/test/resources/problems/LockFile cannot be read: IOException. Check that `-Awirecord.lock=<file>` names a file in an existing directory, and the permissions of both.
+ // ^ [LockFile] The wire lock src/test/resources/problems/LockFile cannot be read: it is a directory. Check that `-Awirecord.lock=<file>` names a file in an existing directory, that the build has permission to access both, and that the disk is not full.
 }

@@ -1,6 +1,7 @@
 package dev.wirecord.processor.compilation;
 
 import dev.wirecord.processor.compiler.EclipseInternals;
+import dev.wirecord.processor.compiler.OutputFileException;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
@@ -27,6 +28,10 @@ public final class InternalErrors {
     /** Reports an exception that was thrown for an element, while the fields in {@code path} were being read. */
     public static void report(
             RuntimeException exception, Element element, List<Element> path, Diagnostics diagnostics) {
+        if (exception instanceof OutputFileException failure) {
+            diagnostics.reportOutputError(SourceAnchor.at(element), failure);
+            return;
+        }
         EclipseInternals.missingType(exception)
                 .ifPresentOrElse(
                         type -> MissingTypes.report(element, type, path, diagnostics),

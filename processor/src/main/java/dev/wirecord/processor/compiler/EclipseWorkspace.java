@@ -1,7 +1,6 @@
 package dev.wirecord.processor.compiler;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,16 +70,16 @@ public final class EclipseWorkspace {
                     write(source.getKey(), source.getValue());
                 }
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         } finally {
             TEXTS.clear();
         }
     }
 
-    private static void write(JavaFileObject file, String text) throws IOException {
+    private static void write(JavaFileObject file, String text) {
         try (Writer writer = file.openWriter()) {
             writer.write(text);
+        } catch (IOException e) {
+            throw OutputFileException.writing(file.getName(), e);
         }
     }
 }

@@ -3,8 +3,8 @@ package dev.wirecord.processor.incremental;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.wirecord.annotation.WirecordGenerated;
+import dev.wirecord.processor.compiler.OutputFileException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +31,7 @@ final class GeneratedClasses {
         try {
             return Files.readString(classFile, ISO_8859_1).contains(WirecordGenerated.class.descriptorString());
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw OutputFileException.reading(classFile.toString(), e);
         }
     }
 
@@ -71,7 +71,7 @@ final class GeneratedClasses {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw OutputFileException.writing(directory.toString(), e);
         }
     }
 

@@ -10,11 +10,12 @@ import dev.wirecord.processor.compiler.JavacOutcome;
 import dev.wirecord.processor.copy.MissingValues;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.ExportProblem;
+import dev.wirecord.processor.diagnostic.FileErrors;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.incremental.ClassOutput;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NotDirectoryException;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
+import javax.tools.Diagnostic.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the schema export to one compilation: decides whether it applies, and when its files are written. */
@@ -172,7 +174,8 @@ public final class ExportSession {
             directory.write();
         } catch (IOException e) {
             Diagnostics diagnostics = new Diagnostics();
-            diagnostics.report(anchor, ExportProblem.EXPORT_DIRECTORY, path, reason(e));
+            diagnostics.reportAs(
+                    Kind.ERROR, anchor, ExportProblem.EXPORT_DIRECTORY, FileErrors.CLEAN_BUILD, path, reason(e));
             reporter.print(diagnostics, environment.getMessager());
         }
     }
@@ -181,6 +184,6 @@ public final class ExportSession {
         if (e instanceof NotDirectoryException) {
             return e.getMessage() + " is not a directory";
         }
-        return e instanceof AccessDeniedException ? "permission denied for " + e.getMessage() : e.toString();
+        return FileErrors.reason(e) + (e instanceof FileSystemException failure ? " (" + failure.getFile() + ")" : "");
     }
 }

@@ -49,15 +49,14 @@ final class Expectation {
         return line(file, given.getLineNumber(), given.getColumnNumber(), kind, asOnPosix(DiagnosticText.of(given)));
     }
 
-    /** Replaces what differs on Windows: the separator in paths, and the exception for reading a directory. */
+    /** Replaces what differs on Windows: the separator in paths. */
     private static String asOnPosix(String message) {
         return !OS.WINDOWS.isCurrentOs()
                 ? message
                 : WINDOWS_PATH
                         .matcher(message)
                         .replaceAll(
-                                path -> Matcher.quoteReplacement(path.group().replace('\\', '/')))
-                        .replace("read: AccessDeniedException", "read: IOException");
+                                path -> Matcher.quoteReplacement(path.group().replace('\\', '/')));
     }
 
     private static String line(String file, long line, long column, String kind, String text) {
