@@ -21,6 +21,7 @@ import dev.wirecord.kafka.ProduceRequestBuilder;
 import dev.wirecord.kafka.ProduceRequest_TopicProduceDataBuilder;
 import dev.wirecord.kafka.ProduceResponseBuilder;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.clients.BlockedCommonPool;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import dev.wirecord.type.TaggedFields;
@@ -198,6 +199,21 @@ class ReconnectTest {
                         .handle((response, error) -> error == null)
                         .get(30, SECONDS));
         assertFalse(handled.contains(1));
+    }
+
+    @Test
+    void callsTimeOutWhileTheCommonPoolAndACallbackAreBlocked() throws Exception {
+        KafkaServer server = start(KafkaServer.builder());
+        KafkaConnection client =
+                opened(to(server).requestTimeout(Duration.ofSeconds(1)).open());
+        server.close();
+        failure(client.send(heartbeat(1)));
+
+        RequestNotHandledException failure = BlockedCommonPool.during(() -> client.send(heartbeat(2))
+                .handle((response, error) -> notHandled(client.send(heartbeat(3))))
+                .get(60, SECONDS));
+
+        assertInstanceOf(SocketTimeoutException.class, failure.getCause());
     }
 
     @Test
