@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import static dev.wirecord.net.FreePorts.isFree;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,8 +12,6 @@ import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
-import dev.wirecord.oracle.broker.FreePort;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +32,7 @@ class ProxyPortsTest {
     private static final MetadataRequest METADATA = new MetadataRequestBuilder().build();
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-    private final int port = freePorts();
+    private final int port = FreePorts.firstOfFour();
 
     /** Kafka 3.9 lists no fenced brokers, so there the replicas must show them. */
     @ParameterizedTest
@@ -243,23 +241,6 @@ class ProxyPortsTest {
                     .collect(Collectors.toMap(
                             MetadataResponse.MetadataResponseBroker::nodeId,
                             MetadataResponse.MetadataResponseBroker::port));
-        }
-    }
-
-    /** Returns the first of four free ports in a row. */
-    private static int freePorts() {
-        return IntStream.generate(FreePort::choose)
-                .limit(100)
-                .filter(first -> isFree(first + 1) && isFree(first + 2) && isFree(first + 3))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, LOOPBACK)) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
         }
     }
 }
