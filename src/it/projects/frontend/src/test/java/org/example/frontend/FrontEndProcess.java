@@ -21,6 +21,11 @@ final class FrontEndProcess implements AutoCloseable {
     private int starts;
 
     FrontEndProcess(Path directory, Class<?> main, String... jvmOptions) throws Exception {
+        this(List.of(), directory, main, jvmOptions);
+    }
+
+    /** Starts the JVM through a launcher, which gets the java command as its arguments. */
+    FrontEndProcess(List<String> launcher, Path directory, Class<?> main, String... jvmOptions) throws Exception {
         try (var free = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
             port = free.getLocalPort();
         }
@@ -30,6 +35,7 @@ final class FrontEndProcess implements AutoCloseable {
                 "target/classes",
                 "target/test-classes",
                 Files.readString(Path.of("target/classpath")));
+        command.addAll(launcher);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of(jvmOptions));
         command.addAll(List.of(
