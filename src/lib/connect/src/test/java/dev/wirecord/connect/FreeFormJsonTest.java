@@ -2,6 +2,7 @@ package dev.wirecord.connect;
 
 import static dev.wirecord.connect.Messages.bytes;
 import static dev.wirecord.connect.Messages.converter;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -39,7 +40,7 @@ class FreeFormJsonTest {
     private final WirecordConverter converter = converter(Measurement.class);
 
     private byte[] store(Object details) {
-        return converter.fromConnectData("t", null, Map.of("details", details));
+        return requireNonNull(converter.fromConnectData("t", null, Map.of("details", details)));
     }
 
     private Object storedJson(Object details) {
