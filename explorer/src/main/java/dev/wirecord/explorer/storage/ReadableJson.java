@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.facts.CustomNames;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.json.SchemaJson;
 import dev.wirecord.schema.MessageSchema;
 import java.util.Collections;
@@ -25,7 +26,7 @@ final class ReadableJson {
         this.registry = registry;
     }
 
-    /** Sets the member {@code readable}, unless the valid key or value is one of Kafka's messages. */
+    /** Sets the member {@code readable}, unless the valid key or value is a Kafka message that the user has not loaded. */
     ObjectNode addTo(ObjectNode json, MessageTree content) {
         Optional<SchemaJson> converter = converters.computeIfAbsent(content.schema(), this::converter);
         if (converter.isPresent()) {
@@ -37,6 +38,7 @@ final class ReadableJson {
 
     private Optional<SchemaJson> converter(MessageSchema schema) {
         return CustomNames.in(registry).contains(schema.name())
+                        || CustomNames.isCustom(LoadedMessages.kafkaRecords(), schema.name())
                 ? Optional.of(SchemaJson.of(schema).withReadableValues())
                 : Optional.empty();
     }

@@ -133,7 +133,8 @@ class MessageTest {
         browser.resize(width, 900);
         try {
             List<String> bytes = browser.visibleTexts("#request [role=gridcell]");
-            for (int[] range : new int[][] {{0, bytes.size() - 1}, {0, 20}, {5, 10}, {5, 15}, {5, 31}, {13, 18}, {16, 40}}) {
+            for (int[] range :
+                    new int[][] {{0, bytes.size() - 1}, {0, 20}, {5, 10}, {5, 15}, {5, 31}, {13, 18}, {16, 40}}) {
                 String copied = browser.dragAndCopy(cell(range[0]), cell(range[1]));
 
                 assertEquals(

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import dev.wirecord.codec.CodecEntry;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
+import dev.wirecord.explorer.schemafiles.SchemaClassLoader;
 import dev.wirecord.explorer.schemafiles.SchemaDirectories;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.support.Repository;
@@ -15,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -61,9 +66,18 @@ class KafkaSchemaFilesTest {
     }
 
     private static List<String> customNames(Path... directories) {
-        return SchemaDirectories.read(List.of(directories), /* keepsKafkaFiles= */ false).stream()
-                .map(MessageSchema::name)
-                .toList();
+        List<MessageSchema> files = SchemaDirectories.read(List.of(directories), /* keepsKafkaFiles= */ false);
+        Thread thread = Thread.currentThread();
+        ClassLoader previous = thread.getContextClassLoader();
+        thread.setContextClassLoader(new SchemaClassLoader(files, previous));
+        try {
+            return LoadedMessages.effective().entries().stream()
+                    .filter(entry -> entry.recordName().startsWith(SchemaClassLoader.PACKAGE))
+                    .map(CodecEntry::name)
+                    .toList();
+        } finally {
+            thread.setContextClassLoader(previous);
+        }
     }
 
     private Run explainCommitMarker(Path schemas) throws IOException {
@@ -147,10 +161,28 @@ class KafkaSchemaFilesTest {
     void aSiteWithoutTheCatalogHasThePagesOfUnchangedFiles(@TempDir Path site) throws IOException {
         Files.copy(kafka.resolve("MetadataRequest.json"), directory.resolve("MetadataRequest.json"));
 
-        Run run = Run.of("site", "--custom-only", "--schemas=" + directory, "-o", site.toString()).expect(0);
+        Run run = Run.of("site", "--custom-only", "--schemas=" + directory, "-o", site.toString())
+                .expect(0);
 
         assertContains(Files.readString(site.resolve("index.html")), "Metadata");
         assertEquals("", run.err());
+    }
+
+    @Test
+    void aValueOfAnUnchangedFileIsRecognizedAndHasReadableJson() throws IOException {
+        Files.copy(kafka.resolve("EndTxnMarker.json"), directory.resolve("EndTxnMarker.json"));
+        String schemas = "--schemas=" + directory;
+        MemoryRecords batch =
+                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[] {0, 0, 0, 0, 0, 5}));
+        Path partition = Files.createDirectories(directory.resolve("orders-0"));
+        Path segment = Files.write(partition.resolve("00000000000000000000.log"), Utils.toArray(batch.buffer()));
+
+        assertContains(Run.of("explain", "0000 00000005", schemas).expect(0).out(), "version-prefixed EndTxnMarker v0");
+        assertContains(
+                Run.of("explain", "-f", segment.toString(), "--json", "--value=orders=schemas.EndTxnMarker", schemas)
+                        .expect(0)
+                        .out(),
+                "\"readable\"");
     }
 
     @Test

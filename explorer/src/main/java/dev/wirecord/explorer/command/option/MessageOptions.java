@@ -9,11 +9,13 @@ import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.MessageSequence;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.input.Recognizer;
+import dev.wirecord.explorer.input.detect.ValueFinder;
 import dev.wirecord.explorer.input.detect.ValueTags;
 import dev.wirecord.explorer.input.detect.VersionPrefix;
 import dev.wirecord.explorer.names.MessageArguments;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
+import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.io.BigEndian;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
@@ -96,10 +98,27 @@ public final class MessageOptions {
         if (!response && !body) {
             MessageSequence.Explainers explainers =
                     (known, size) -> (known == registry ? messages : messages.with(known)).explainer(size);
+            Optional<Recognition> record = kafkaRecord(messages, given);
+            if (record.isPresent()) {
+                Recognition first = new MessageSequence(registry, explainers, given).next();
+                if (!first.isSound() || first.isGuess()) {
+                    return record.stream().iterator();
+                }
+            }
             return new MessageSequence(registry, explainers, given);
         }
         CodecRegistry known = new ChosenMessage(api, type(), version).registry(registry);
         return new Named(known, known != registry, messages, given.bytes());
+    }
+
+    /** Reads the bytes as one of the Kafka records that the user has loaded. */
+    private static Optional<Recognition> kafkaRecord(LongMessages messages, GivenBytes given) {
+        CodecRegistry records = LoadedMessages.kafkaRecords();
+        if (records.entries().isEmpty()) {
+            return Optional.empty();
+        }
+        byte[] bytes = given.bytes();
+        return new ValueFinder(records, messages.explainer(bytes.length), bytes).valid();
     }
 
     /** Warns if no option named the message, and the one that was inferred may be unrelated to the bytes. */
