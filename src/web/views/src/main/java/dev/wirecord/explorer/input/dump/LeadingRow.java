@@ -84,15 +84,17 @@ record LeadingRow(DumpRow row, HexRow hex, boolean isSplit) {
     boolean isOfPage(DumpRow next) {
         HexRow following = new HexRow(next);
         long offset = next.hexOffset();
-        // In plain hex, "0008" before eight bytes is the length of a string.
-        boolean mayBeLength = following.size() == offset && size() != offset;
         return !isSplit
-                && !mayBeLength
                 && next.offset().length() == DumpRow.FEWEST_DIGITS
                 && offset % NARROW_ROW == 0
                 && size() <= Math.min(offset, WIDE_ROW)
                 && following.singleBytes() == following.size()
                 && (following.isEmpty() ? size() == offset : following.size() <= WIDE_ROW);
+    }
+
+    /** Returns whether the next row can also be a string in plain hex, such as {@code 0008} and eight bytes. */
+    boolean mayPrecedeString(DumpRow next) {
+        return new HexRow(next).size() == next.hexOffset() && size() != next.hexOffset();
     }
 
     /**
