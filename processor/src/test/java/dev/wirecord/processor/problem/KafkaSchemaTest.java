@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class KafkaSchemaTest {
             22 InitProducerIdRequest 3-6 2+ | Optional<String> a, int b, long c, short d |
             22 InitProducerIdResponse 3-6 2+ | int a, short b, long c, short d |
             """)
+    @Tag("slow")
     void equalBytesInKafkasStableVersionsGetNoNote(String header, String components, String nested) throws IOException {
         assertEquals("", compile(message(header, components, nested)));
         assertTrue(
