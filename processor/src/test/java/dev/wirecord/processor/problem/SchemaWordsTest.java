@@ -49,8 +49,8 @@ class SchemaWordsTest {
                         + "starting with a letter, but was \"A-b\". " + "Write `\"name\": \"AB\"`.",
                 "[EntityType] Rule1.json:10: field F: `\"entityType\": \"brokerId\"` requires the type int32, "
                         + "but f is a String. Remove it.",
-                "[FlexibleOverrideType] Rule1.json:11: field G: `flexibleVersions` applies only to a field of "
-                        + "strings or bytes, " + "but g is an int. Remove `flexibleVersions`.",
+                "[FlexibleOverrideType] Rule1.json:11: field G: `flexibleVersions` can differ from that of the "
+                        + "message only for a string or bytes, but g is an int. Remove `flexibleVersions`.",
                 "[TagMissing] Rule1.json:5: field B: A field that is tagged in versions 2+ requires `tag`. "
                         + "For a new field, add `\"tag\": 1`." + UNDO,
                 "[TagBeforeFlexible] Rule1.json:12: field H: h is tagged from version 1, "
