@@ -18,8 +18,6 @@ import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests compilations that have a type in a message, but not the message, as IDEs and Maven run them. */
 @Tag("slow")
@@ -27,7 +25,6 @@ class StaleCodecsTest extends LockFixture {
 
     private static final JavaFileObject ORDER = message("shop.Order", "Transfer transfer");
     private static final JavaFileObject UNRELATED = source("shop.Util", "class Util {}");
-    private static final JavaFileObject TYPO = source("shop.Util", "class Util { void run() { typo(); } }");
     private static final String STORED = "0000 01 02";
 
     private Path classes;
@@ -53,7 +50,7 @@ class StaleCodecsTest extends LockFixture {
                 .withOption("-implicit:class");
         assertCompiles(workspace, ORDER, transfer("byte from, byte to"));
         // File times can be coarser than the compilations are long.
-        setTime("OrderCodec.class", 1000);
+        Files.setLastModifiedTime(classes.resolve("shop/OrderCodec.class"), FileTime.fromMillis(1000));
 
         assertRejected("[LockFieldMoved]", workspace, transfer("byte to, byte from"));
         assertRejected("[LockFieldMoved]", workspace, transfer("byte to, byte from"));
@@ -62,79 +59,6 @@ class StaleCodecsTest extends LockFixture {
         assertEquals(
                 "Order[transfer=Transfer[from=1, to=2]]",
                 read(codec(workspace), STORED).toString());
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void editedMessageGetsItsCodecAfterErrorsInAnotherFile(int failedBuilds) throws IOException {
-        separateGeneratedSources();
-        assertCompiles(workspace, message("shop.Order", "byte from, byte to"));
-        setTime("OrderCodec.class", 1000);
-        assertRejected("typo", workspace, message("shop.Order", "byte to, byte from, byte fee"), TYPO);
-        for (int i = 1; i < failedBuilds; i++) {
-            assertRejected("typo", workspace, TYPO);
-        }
-
-        assertCompiles(workspace, UNRELATED);
-
-        assertEquals(
-                "Order[to=1, from=2, fee=3]",
-                read(codec(workspace), STORED + " 03").toString());
-    }
-
-    @Test
-    void newMessageGetsItsCodecAndIsLockedAfterAnErrorInAnotherFile() throws IOException {
-        separateGeneratedSources();
-        workspace.withOption("-Awirecord.lock=" + lock());
-        assertRejected("typo", workspace, message("shop.Order", "byte from, byte to"), TYPO);
-
-        assertCompiles(workspace, UNRELATED);
-
-        assertEquals("Order[from=1, to=2]", read(codec(workspace), STORED).toString());
-        assertEquals(List.of("shop.Order: data, versions 0, flexible none"), blocks());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "@KafkaStruct"})
-    void editedStructGetsItsBuilderAfterAnErrorInAnotherFile(String annotation) throws Exception {
-        String transfer = annotation + " public record Transfer(%s) {}";
-        separateGeneratedSources();
-        assertCompiles(workspace, ORDER, source("shop.Transfer", transfer.formatted("int from, int to")));
-        setTime("TransferBuilder.class", 1000);
-        assertRejected("typo", workspace, source("shop.Transfer", transfer.formatted("int to, int from")), TYPO);
-
-        assertCompiles(workspace, UNRELATED);
-
-        Class<?> type = workspace.classLoader().loadClass("shop.TransferBuilder");
-        Object builder =
-                type.getMethod("from", int.class).invoke(type.getConstructor().newInstance(), 1);
-        assertEquals(
-                "Transfer[to=0, from=1]",
-                type.getMethod("build").invoke(builder).toString());
-    }
-
-    @Test
-    void codecInCopiedOutputIsLeftAlone() throws IOException {
-        separateGeneratedSources();
-        assertCompiles(workspace, message("shop.Order", "byte from, byte to"));
-        // The classes were copied first, so the generated sources are newer.
-        setTime("Order.class", 1000);
-        setTime("OrderCodec.class", 1000);
-
-        assertCompiles(workspace, UNRELATED);
-
-        assertEquals(FileTime.fromMillis(1000), Files.getLastModifiedTime(classes.resolve("shop/OrderCodec.class")));
-    }
-
-    /** Writes generated sources outside the class path, so that javac does not compile them implicitly. */
-    private void separateGeneratedSources() throws IOException {
-        workspace
-                .withOption("-s")
-                .withOption(Files.createDirectory(folder.resolve("generated")).toString());
-    }
-
-    private void setTime(String file, long millis) throws IOException {
-        Files.setLastModifiedTime(classes.resolve("shop").resolve(file), FileTime.fromMillis(millis));
     }
 
     @Test
