@@ -56,12 +56,19 @@ public final class UnfinishedTypes {
         }
         // A compilation without the output directory on its class path cannot process these, so they stay listed.
         List<String> invisible = earlier.stream()
-                .filter(name ->
-                        output.has(name) && environment.getElementUtils().getTypeElement(name) == null)
+                .filter(name -> output.has(name) && !seesTopLevelType(name))
                 .toList();
         outcome = JavacOutcome.listen(JavacEnvironment.unwrap(environment).orElseThrow());
         outcome.beforeFirstClass(() -> append(file));
         outcome.afterLastClass(() -> replace(file, invisible));
+    }
+
+    // A nested record itself is also invisible if it was removed, because javac leaves its class file.
+    private boolean seesTopLevelType(String name) {
+        int dot = name.lastIndexOf('.');
+        return dot > 0 && output.has(name.substring(0, dot))
+                ? seesTopLevelType(name.substring(0, dot))
+                : environment.getElementUtils().getTypeElement(name) != null;
     }
 
     /** Returns the names of the types that earlier compilations have left unfinished. */

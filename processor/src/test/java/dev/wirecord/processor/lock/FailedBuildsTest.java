@@ -126,6 +126,16 @@ class FailedBuildsTest extends LockFixture {
     }
 
     @Test
+    void leftoverClassOfARemovedNestedRecordDoesNotStayListed() throws IOException {
+        assertRejected("typo", workspace, OrderFixture.order("0", "Line line", "public record Line(int id) {}"), TYPO);
+        assertTrue(Files.readString(list()).contains("shop.Order.Line"));
+
+        assertCompiles(workspace, EDITED_ORDER, UNRELATED);
+
+        assertCodecIsCurrent();
+    }
+
+    @Test
     void truncatedListLosesNoLaterMessage() throws IOException {
         assertCompiles(workspace, ORDER);
         Files.write(list(), new byte[] {'a', '.', (byte) 0xc3});
