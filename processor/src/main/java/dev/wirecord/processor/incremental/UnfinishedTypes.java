@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnfinishedTypes {
 
     /** Not in {@code META-INF}, where it would leave empty directories in a module without messages. */
-    static final String FILE = "wirecord-unfinished.txt";
+    private static final String FILE = "wirecord-unfinished.txt";
 
     private final ProcessingEnvironment environment;
     private final ClassOutput output;
@@ -66,9 +66,24 @@ public final class UnfinishedTypes {
     // A nested record itself is also invisible if it was removed, because javac leaves its class file.
     private boolean seesTopLevelType(String name) {
         int dot = name.lastIndexOf('.');
-        return dot > 0 && output.has(name.substring(0, dot))
+        boolean isNested = dot > 0 && output.has(name.substring(0, dot));
+        return isNested
                 ? seesTopLevelType(name.substring(0, dot))
                 : environment.getElementUtils().getTypeElement(name) != null;
+    }
+
+    /** Returns whether an earlier compilation has left unfinished types. */
+    static boolean exist(ProcessingEnvironment environment) {
+        try {
+            // Not through the Filer, because compile-testing reports every requested file as generated.
+            return JavacEnvironment.unwrap(environment)
+                    .map(javac -> file(javac, new ClassOutput(javac, UnfinishedTypes.class)))
+                    .filter(Files::exists)
+                    .isPresent();
+        } catch (IllegalArgumentException e) {
+            // This also runs in modules without messages, where an output location without a path must not fail.
+            return false;
+        }
     }
 
     /** Returns the names of the types that earlier compilations have left unfinished. */
