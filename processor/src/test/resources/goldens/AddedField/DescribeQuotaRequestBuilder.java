@@ -62,4 +62,6 @@ public final class DescribeQuotaRequestBuilder {
     public DescribeQuotaRequest build() {
         return new DescribeQuotaRequest(groupId, timeoutMs, zone);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xb2ab4b32c6f79af6L;
 }

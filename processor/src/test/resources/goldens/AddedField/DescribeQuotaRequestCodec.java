@@ -145,4 +145,6 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         return schemaOf(List.of(), false, describeQuotaRequest,
                 "Asks for the quota of a group.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xa7be1d644bc3dbd7L;
 }

@@ -53,4 +53,6 @@ public final class DescribeQuotaRequestBuilder {
     public DescribeQuotaRequest build() {
         return new DescribeQuotaRequest(groupId, clients);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xa711e63f54bd4891L;
 }

@@ -142,4 +142,6 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         return schemaOf(List.of("broker"), false, describeQuotaRequest,
                 "Asks for the quota of a group.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x35f45ebbdccbc2f1L;
 }

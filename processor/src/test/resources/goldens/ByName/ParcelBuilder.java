@@ -66,4 +66,6 @@ public final class ParcelBuilder {
     public Parcel build() {
         return new Parcel(orderId, carrier, stops, unknown);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x539980b1c23cf4b4L;
 }

@@ -109,4 +109,6 @@ public final class QuotaUploadBuilder {
     public QuotaUpload build() {
         return new QuotaUpload(token, metadata, signature, chunks, digests, batches, raw);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xa2ef8e3724368a5bL;
 }

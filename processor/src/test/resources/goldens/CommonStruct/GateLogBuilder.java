@@ -79,4 +79,6 @@ public final class GateLogBuilder {
             throw InvalidValueException.refusedDefault(GateLog.Gate.class, e);
         }
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x083fe85fa1bff13fL;
 }

@@ -275,4 +275,6 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
                 "What passed a gate: in version 2 the gate is as it was in version 1, and the cars in it are not.\n"
                         + "[wirecord: draft=none]");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x2087d24a88d0fc4aL;
 }

@@ -40,4 +40,6 @@ public final class GateLog_CarBuilder {
     public GateLog.Car build() {
         return new GateLog.Car(plate);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xc78faf7c94b82d11L;
 }

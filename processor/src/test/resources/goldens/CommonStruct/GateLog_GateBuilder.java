@@ -52,4 +52,6 @@ public final class GateLog_GateBuilder {
     public GateLog.Gate build() {
         return new GateLog.Gate(street, cars);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x9af286900afe30f7L;
 }

@@ -220,4 +220,6 @@ public final class QuotaSettingsBuilder {
             throw InvalidValueException.refusedDefault(QuotaSettings.Window.class, e);
         }
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xf8acff3fba29c912L;
 }

@@ -405,4 +405,6 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
                 "Settings that all have a default, none of them in version 0.\n"
                         + "[wirecord: draft=none]");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x77ef0999719c34e9L;
 }

@@ -51,4 +51,6 @@ public final class QuotaSettings_WindowBuilder {
     public QuotaSettings.Window build() {
         return new QuotaSettings.Window(samples, sampleMs);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x69cafc80d83de2b2L;
 }

@@ -65,4 +65,6 @@ public final class SessionKeyBuilder {
     public SessionKey build() {
         return new SessionKey(user, start, mobile);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x180671f7938c22b3L;
 }

@@ -146,4 +146,6 @@ public final class SessionKeyCodec extends MessageCodec<SessionKey> {
                 "A key whose size is known at compile time.\n"
                         + "[wirecord: draft=none]");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x6196106f05145e10L;
 }

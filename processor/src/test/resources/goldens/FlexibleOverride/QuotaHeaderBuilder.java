@@ -62,4 +62,6 @@ public final class QuotaHeaderBuilder {
     public QuotaHeader build() {
         return new QuotaHeader(correlationId, clientId, token);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x679d0d97cad9e2b7L;
 }

@@ -144,4 +144,6 @@ public final class QuotaHeaderCodec extends MessageCodec<QuotaHeader> {
         return schemaOf(List.of(), false, quotaHeader,
                 "A header as the one of requests, which must be readable before its version is known.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xb058f2513ddbce8aL;
 }

@@ -125,4 +125,6 @@ public final class OrderBuilder {
             throw Conversions.notSet("id", e);
         }
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xc9a9de758d9715dcL;
 }

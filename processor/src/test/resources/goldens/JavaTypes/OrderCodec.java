@@ -493,4 +493,6 @@ public final class OrderCodec extends MessageCodec<Order> {
             return Conversions.compare(key, other.key);
         }
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x7376f252e8608085L;
 }

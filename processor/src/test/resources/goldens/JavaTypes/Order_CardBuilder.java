@@ -37,4 +37,6 @@ public final class Order_CardBuilder {
     public Order.Card build() {
         return new Order.Card(number);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x3ae037791cc6fb74L;
 }

@@ -29,4 +29,6 @@ public final class Order_CashBuilder {
     public Order.Cash build() {
         return new Order.Cash();
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x437a76ce35f42a57L;
 }

@@ -48,4 +48,6 @@ public final class AlterQuotaRequestBuilder {
     public AlterQuotaRequest build() {
         return new AlterQuotaRequest(entries);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xcee15c8b389d68deL;
 }

@@ -187,4 +187,6 @@ public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest
         return schemaOf(List.of(), false, alterQuotaRequest,
                 "Sets quotas.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x81c780f3b85c4e49L;
 }

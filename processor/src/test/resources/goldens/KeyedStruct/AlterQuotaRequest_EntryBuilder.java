@@ -62,4 +62,6 @@ public final class AlterQuotaRequest_EntryBuilder {
     public AlterQuotaRequest.Entry build() {
         return new AlterQuotaRequest.Entry(groupId, brokerId, limit);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x10f8bb977a128b66L;
 }

@@ -68,4 +68,6 @@ public final class AlterQuotaRequest_EntryIndex extends ListIndex<AlterQuotaRequ
             return ListIndex.compare(this.brokerId, other.brokerId);
         }
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x8af35b41601965bcL;
 }

@@ -74,4 +74,6 @@ public final class DescribeQuotaResponseBuilder {
     public DescribeQuotaResponse build() {
         return new DescribeQuotaResponse(throttleTimeMs, topics);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xc289c64c96f54913L;
 }

@@ -385,4 +385,6 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         return schemaOf(List.of(), false, describeQuotaResponse,
                 "The quotas of topics.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xde224978a8ce5b97L;
 }

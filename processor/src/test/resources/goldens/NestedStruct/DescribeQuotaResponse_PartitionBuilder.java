@@ -78,4 +78,6 @@ public final class DescribeQuotaResponse_PartitionBuilder {
             throw InvalidValueException.refusedDefault(DescribeQuotaResponse.Range.class, e);
         }
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xe6c9d6f43e7de017L;
 }

@@ -51,4 +51,6 @@ public final class DescribeQuotaResponse_RangeBuilder {
     public DescribeQuotaResponse.Range build() {
         return new DescribeQuotaResponse.Range(first, last);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xeee55f958d735089L;
 }

@@ -53,4 +53,6 @@ public final class DescribeQuotaResponse_TopicBuilder {
     public DescribeQuotaResponse.Topic build() {
         return new DescribeQuotaResponse.Topic(name, partitions);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x2d91ed39e4ad7042L;
 }

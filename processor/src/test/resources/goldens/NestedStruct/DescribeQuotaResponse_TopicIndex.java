@@ -53,4 +53,6 @@ public final class DescribeQuotaResponse_TopicIndex extends ListIndex<String, De
     public List<DescribeQuotaResponse.Topic> findAll(String name) {
         return all(name);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x80d18e8c21db4e82L;
 }

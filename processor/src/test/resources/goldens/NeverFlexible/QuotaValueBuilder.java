@@ -51,4 +51,6 @@ public final class QuotaValueBuilder {
     public QuotaValue build() {
         return new QuotaValue(limit, reason);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xe4ad0b617d67192fL;
 }

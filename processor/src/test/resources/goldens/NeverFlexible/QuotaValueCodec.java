@@ -88,4 +88,6 @@ public final class QuotaValueCodec extends MessageCodec<QuotaValue> {
         return schemaOf(List.of(), false, quotaValue,
                 "A quota as it is kept in a topic.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x9a140242769d88f1L;
 }

@@ -70,4 +70,6 @@ public final class DescribeQuotaRequestBuilder {
     public DescribeQuotaRequest build() {
         return new DescribeQuotaRequest(topics, partitions, owners);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x3821eb134e7fd307L;
 }

@@ -40,4 +40,6 @@ public final class DescribeQuotaRequest_OwnerBuilder {
     public DescribeQuotaRequest.Owner build() {
         return new DescribeQuotaRequest.Owner(name);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x8e12041f611d2f42L;
 }

@@ -51,4 +51,6 @@ public final class DescribeQuotaRequestBuilder {
     public DescribeQuotaRequest build() {
         return new DescribeQuotaRequest(groupId, zone);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x496a25169eded849L;
 }

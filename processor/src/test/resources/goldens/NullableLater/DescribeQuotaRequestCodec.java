@@ -154,4 +154,6 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         return schemaOf(List.of(), false, describeQuotaRequest,
                 "Asks for the quota of a group.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x3cd55fbdc5a5d9c6L;
 }

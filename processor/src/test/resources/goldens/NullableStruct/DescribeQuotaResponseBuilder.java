@@ -91,4 +91,6 @@ public final class DescribeQuotaResponseBuilder {
             throw InvalidValueException.refusedDefault(DescribeQuotaResponse.Quota.class, e);
         }
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xb9a180d38369bd74L;
 }

@@ -233,4 +233,6 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         return schemaOf(List.of(), false, describeQuotaResponse,
                 "The quota of a group.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x252c49fed5d57d96L;
 }

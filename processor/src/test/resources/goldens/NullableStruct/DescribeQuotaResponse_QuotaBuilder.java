@@ -40,4 +40,6 @@ public final class DescribeQuotaResponse_QuotaBuilder {
     public DescribeQuotaResponse.Quota build() {
         return new DescribeQuotaResponse.Quota(bytes);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xcd64161b69c21b10L;
 }

@@ -63,4 +63,6 @@ public final class DescribeQuotaRequestBuilder {
     public DescribeQuotaRequest build() {
         return new DescribeQuotaRequest(groupId, rackId, hosts);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xc93c0cda8fa04503L;
 }

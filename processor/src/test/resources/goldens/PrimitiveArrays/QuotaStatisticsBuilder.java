@@ -131,4 +131,6 @@ public final class QuotaStatisticsBuilder {
         return new QuotaStatistics(flags, kinds, ports, counts, sizes, offsets, ratios, samples,
                 ids);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xecfdff56eafdcc04L;
 }

@@ -297,4 +297,6 @@ public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
                 "Numbers about quotas.\n"
                         + "[wirecord: draft=none]");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xec3a0de7247c5758L;
 }

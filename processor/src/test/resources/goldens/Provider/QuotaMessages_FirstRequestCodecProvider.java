@@ -39,4 +39,6 @@ public final class QuotaMessages_FirstRequestCodecProvider implements CodecProvi
             default -> throw new IndexOutOfBoundsException(index);
         };
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x039998c9f99f96f4L;
 }

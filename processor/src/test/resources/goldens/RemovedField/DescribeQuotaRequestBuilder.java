@@ -75,4 +75,6 @@ public final class DescribeQuotaRequestBuilder {
     public DescribeQuotaRequest build() {
         return new DescribeQuotaRequest(replicaId, groupId, session, limit);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x533c1c65708dd11dL;
 }

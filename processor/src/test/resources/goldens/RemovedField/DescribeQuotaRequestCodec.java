@@ -147,4 +147,6 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
         return schemaOf(List.of(), false, describeQuotaRequest,
                 "Asks for the quota of a group.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x2f859373895de83cL;
 }

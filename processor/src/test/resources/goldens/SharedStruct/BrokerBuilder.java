@@ -51,4 +51,6 @@ public final class BrokerBuilder {
     public Broker build() {
         return new Broker(id, rack);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x16196ea4380f210dL;
 }

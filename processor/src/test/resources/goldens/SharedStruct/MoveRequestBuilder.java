@@ -87,4 +87,6 @@ public final class MoveRequestBuilder {
             throw InvalidValueException.refusedDefault(Broker.class, e);
         }
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x7a2d0aab939519c5L;
 }

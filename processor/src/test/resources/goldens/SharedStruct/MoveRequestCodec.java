@@ -297,4 +297,6 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
         return schemaOf(List.of(), false, moveRequest,
                 "Moves partitions.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x43732b2cdda1c6aeL;
 }

@@ -48,4 +48,6 @@ public final class DescribeQuotaResponseBuilder {
     public DescribeQuotaResponse build() {
         return new DescribeQuotaResponse(quotas);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x1bd3a485b2422711L;
 }

@@ -159,4 +159,6 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
         return schemaOf(List.of(), false, describeQuotaResponse,
                 "Quotas of many clients, each a run of numbers up to its tag section.");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x1f70e3020a6c62f5L;
 }

@@ -74,4 +74,6 @@ public final class DescribeQuotaResponse_QuotaBuilder {
     public DescribeQuotaResponse.Quota build() {
         return new DescribeQuotaResponse.Quota(client, limit, used, taggedFields);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x9e40f92c1f4322beL;
 }

@@ -164,4 +164,6 @@ public final class DescribeQuotaResponseBuilder {
             throw InvalidValueException.refusedDefault(DescribeQuotaResponse.Broker.class, e);
         }
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xb8630aaa7fbde01eL;
 }

@@ -51,4 +51,6 @@ public final class DescribeQuotaResponse_BrokerBuilder {
     public DescribeQuotaResponse.Broker build() {
         return new DescribeQuotaResponse.Broker(id, rack);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xfd12fbeca6047237L;
 }

@@ -71,4 +71,6 @@ public final class DescribeQuotaRequestBuilder {
     public DescribeQuotaRequest build() {
         return new DescribeQuotaRequest(entries, unknown, deadline);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xb1767d632e64b85fL;
 }

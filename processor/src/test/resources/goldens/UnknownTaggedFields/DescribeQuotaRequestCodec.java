@@ -250,4 +250,6 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 "Asks for quotas, as a proxy would have it.\n"
                         + "[wirecord: draft=1]");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x1f59698de00901f7L;
 }

@@ -52,4 +52,6 @@ public final class DescribeQuotaRequest_EntryBuilder {
     public DescribeQuotaRequest.Entry build() {
         return new DescribeQuotaRequest.Entry(groupId, rest);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x3acf8759286d9bfaL;
 }

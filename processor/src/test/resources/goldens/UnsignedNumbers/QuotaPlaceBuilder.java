@@ -74,4 +74,6 @@ public final class QuotaPlaceBuilder {
     public QuotaPlace build() {
         return new QuotaPlace(port, address, ports, addresses);
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0xb71c55e733ab49dbL;
 }

@@ -203,4 +203,6 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
                 "Numbers that are never negative.\n"
                         + "[wirecord: draft=none]");
     }
+
+    static final long WIRECORD_SOURCE_HASH = 0x41f67222203e9381L;
 }

@@ -6,16 +6,23 @@ import static java.nio.file.StandardOpenOption.CREATE;
 
 import com.palantir.javapoet.ClassName;
 import dev.wirecord.annotation.KafkaStruct;
+import dev.wirecord.codec.CodecProvider;
+import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compiler.JavacEnvironment;
 import dev.wirecord.processor.compiler.JavacOutcome;
 import dev.wirecord.processor.compiler.OutputFileException;
+import dev.wirecord.processor.declaration.MessageAnnotations;
+import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,25 +37,41 @@ import org.jspecify.annotations.Nullable;
  * Tracks the messages and structs of a compilation that ends before javac has written all classes. Such a type can have a
  * current class file and old generated classes, and the build tool then does not compile it again.
  *
- * <p>The types are listed in a file that is written before the first class and deleted after the last. File times cannot
- * replace that file, because a copy of correct output can have the same times as the output of a failed compilation.
+ * <p>If a compilation changes what is generated for a type, the type is listed in a file before javac writes its class. The
+ * file is deleted after the last class. File times cannot replace that file, because a copy of correct output can have the
+ * same times as the output of a failed compilation.
  */
 public final class UnfinishedTypes {
 
     /** Not in {@code META-INF}, where it would leave empty directories in a module without messages. */
     private static final String FILE = "wirecord-unfinished.txt";
 
+    /** Stands for the provider. Looking up its own name would make javac compile its old source. */
+    private static final String PROVIDER = CodecProvider.class.getName();
+
+    private static final String ANY_CLASS = "";
+
     private final ProcessingEnvironment environment;
+    private final CompiledTypes compiled;
     private final ClassOutput output;
     private final Set<String> earlier;
-    private final Set<String> added = new TreeSet<>();
+    private final Set<String> listed;
+
+    /** The names to list, by the top-level class before which they must be in the file. */
+    private final Map<String, Set<String>> pending = new HashMap<>();
+
+    /** For each struct, the name of one message that contains it. */
+    private final Map<String, String> owners = new HashMap<>();
+
     private final @Nullable JavacOutcome outcome;
 
     /** Reads the types of earlier compilations, and starts to track the current one. */
-    public UnfinishedTypes(ProcessingEnvironment environment, ClassOutput output) {
+    public UnfinishedTypes(ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output) {
         this.environment = environment;
+        this.compiled = compiled;
         this.output = output;
         earlier = read(environment, output);
+        listed = new HashSet<>(earlier);
         Path file = file(environment, output);
         if (file == null) {
             outcome = null;
@@ -59,7 +82,10 @@ public final class UnfinishedTypes {
                 .filter(name -> output.has(name) && !seesTopLevelType(name))
                 .toList();
         outcome = JavacOutcome.listen(JavacEnvironment.unwrap(environment).orElseThrow());
-        outcome.beforeFirstClass(() -> append(file));
+        outcome.beforeClass(name -> {
+            append(file, ANY_CLASS);
+            append(file, name);
+        });
         outcome.afterLastClass(() -> replace(file, invisible));
     }
 
@@ -117,6 +143,11 @@ public final class UnfinishedTypes {
         return earlier.contains(type.toString());
     }
 
+    /** Returns whether an earlier compilation has left the provider unfinished. */
+    public boolean containsProvider() {
+        return earlier.contains(PROVIDER);
+    }
+
     /** Returns the names of the unfinished records with {@code @KafkaStruct} that have an old builder. */
     public List<String> structs() {
         return earlier.stream()
@@ -143,14 +174,36 @@ public final class UnfinishedTypes {
 
     /** Adds a type that the next compilation must process again, unless this one writes all classes. */
     public void add(TypeElement type) {
-        // The next compilation must not load a record that a processor may generate again: see ImportedRecords.
-        if (outcome != null && !contains(type) && !isGenerated(type)) {
-            added.add(type.toString());
+        add(type.toString(), type);
+        String owner = owners.get(type.toString());
+        if (owner != null && !MessageAnnotations.isMessage(type)) {
+            add(owner, environment.getElementUtils().getTypeElement(owner));
         }
     }
 
-    private boolean isGenerated(TypeElement type) {
-        String source = ClassName.get(type).topLevelClassName().canonicalName().replace('.', '/') + ".java";
+    /** Registers a message to add together with any of its structs, which get their builders only through a message. */
+    public void addOwner(MessageModel message) {
+        String name = message.body().className().canonicalName();
+        message.structs()
+                .forEach(struct -> owners.putIfAbsent(struct.className().canonicalName(), name));
+    }
+
+    /** Adds the provider, which is unfinished once javac has written the class of this message. */
+    public void addProvider(TypeElement message) {
+        add(PROVIDER, message);
+    }
+
+    private void add(String name, TypeElement type) {
+        String topLevel = ClassName.get(type).topLevelClassName().canonicalName();
+        // The next compilation must not load a record that a processor may generate again: see ImportedRecords.
+        if (outcome != null && !isGenerated(topLevel)) {
+            pending.computeIfAbsent(compiled.has(type) ? topLevel : ANY_CLASS, key -> new TreeSet<>())
+                    .add(name);
+        }
+    }
+
+    private boolean isGenerated(String topLevel) {
+        String source = topLevel.replace('.', '/') + ".java";
         try {
             // Finds the directory through another name, because the Filer rejects a file that it has created.
             File sibling = new File(environment
@@ -164,14 +217,17 @@ public final class UnfinishedTypes {
         }
     }
 
-    private void append(Path file) {
+    private void append(Path file, String topLevel) {
+        List<String> added = Objects.requireNonNullElse(pending.remove(topLevel), Set.<String>of()).stream()
+                .filter(listed::add)
+                .toList();
         try {
             if (!added.isEmpty()) {
                 // The leading line break separates the names from a truncated last line.
                 Files.writeString(file, "\n" + String.join("\n", added), CREATE, APPEND);
             }
         } catch (IOException e) {
-            // Either javac reports the same error for its first class, or the build tool stores the classes elsewhere.
+            // Either javac reports the same error for the class, or the build tool stores the classes elsewhere.
         }
     }
 

@@ -19,6 +19,7 @@ import dev.wirecord.processor.source.SourceWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -48,6 +49,7 @@ public final class ProviderWriter {
     private final SourceWriter writer;
     private final boolean isWorkspace;
     private final List<ClassName> written = new ArrayList<>();
+    private boolean isChanged;
 
     public ProviderWriter(
             ProcessingEnvironment environment,
@@ -67,6 +69,11 @@ public final class ProviderWriter {
     /** Returns the providers that this compilation has written. */
     public List<ClassName> written() {
         return List.copyOf(written);
+    }
+
+    /** Returns whether the class file of a written provider is missing or out of date. */
+    public boolean isChanged() {
+        return isChanged;
     }
 
     /** Returns the generated providers of the last compilation. */
@@ -140,7 +147,7 @@ public final class ProviderWriter {
         if (isWorkspace) {
             writer.writeWithoutOrigins(provider, type, origins[0]);
         } else {
-            writer.write(provider, type, origins);
+            isChanged |= writer.writeWithHash(provider, type, Set.of(), output, origins);
         }
         written.add(provider);
     }

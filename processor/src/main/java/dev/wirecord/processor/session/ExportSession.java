@@ -41,6 +41,7 @@ public final class ExportSession {
     private final String path;
     private @Nullable JavacOutcome outcome;
     private @Nullable Runnable pendingWrite;
+    private List<String> pendingRecords = List.of();
 
     public ExportSession(ProcessingEnvironment environment, CompiledTypes compiled, Reporter reporter) {
         this.environment = environment;
@@ -90,6 +91,7 @@ public final class ExportSession {
             } else {
                 addFiles(directory, withCodec(messages), withCodec(earlier), diagnostics);
                 pendingWrite = () -> write(directory, anchor);
+                pendingRecords = directory.outdatedRecords();
             }
         } catch (IOException | InvalidPathException e) {
             diagnostics.report(anchor, ExportProblem.EXPORT_DIRECTORY, path, reason(e));
@@ -155,6 +157,11 @@ public final class ExportSession {
 
     private static String fileName(ListedMessage message) {
         return message.model().schema().name() + ".json";
+    }
+
+    /** Returns the records whose files are updated only if javac succeeds. */
+    public List<String> pendingRecords() {
+        return pendingRecords;
     }
 
     /** Writes the files when javac has succeeded, or immediately under other compilers. */

@@ -13,6 +13,7 @@ import com.google.testing.compile.JavaFileObjects;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TaskEvent;
 import com.sun.source.util.TaskListener;
+import dev.wirecord.codec.CodecProvider;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.Folders;
 import dev.wirecord.processor.fixture.Workspace;
@@ -218,7 +219,9 @@ class FailedBuildsTest extends LockFixture {
         assertRejected("typo", workspace.withOption("-Awirecord.schemas=" + schemas), importer, ORDER, TYPO);
 
         assertTrue(Files.exists(generated.resolve("gate/GateCodec.java")));
-        assertEquals("shop.Order", Files.readString(list()).strip());
+        assertEquals(
+                List.of("shop.Order", CodecProvider.class.getName()),
+                Files.readString(list()).strip().lines().toList());
     }
 
     @ParameterizedTest
@@ -244,6 +247,128 @@ class FailedBuildsTest extends LockFixture {
         assertRejected("typo", strict(), source("shop.App", "class App {}"), TYPO);
 
         assertCompiles(strict(), UNRELATED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "@KafkaMessage(type = MessageType.DATA, versions = \"0\") public record Order(int WIRECORD_SOURCE_HASH) { %s }",
+                "@KafkaEvent public record Order(List<Line> lines) { public record Line(@KafkaField(mapKey = true) int id) {} %s }",
+                "@KafkaEvent public class Order { public int id; %s }",
+                "@KafkaStruct public record Order(int id) { %s }"
+            })
+    void editThatChangesNoGeneratedCodeDoesNotFailAStrictBuild(String order) throws IOException {
+        workspace.withOption("-Awirecord.lock=" + lock()).withOption("-Awirecord.export=" + folder.resolve("export"));
+        assertCompiles(workspace, source("shop.Order", order.formatted("")));
+        assertRejected("typo", workspace, source("shop.Order", order.formatted("")), TYPO);
+        assertRejected("typo", workspace, source("shop.Order", order.formatted("void print() {}")), TYPO);
+
+        assertFalse(Files.exists(list()));
+        assertCompiles(strict(), UNRELATED);
+    }
+
+    @Test
+    void editThatJavacDidNotReachDoesNotFailAStrictBuild() throws IOException {
+        assertCompiles(workspace, ORDER);
+        assertRejected("typo", workspace, source("shop.App", "class App {}"), TYPO, EDITED_ORDER);
+
+        assertCompiles(strict(), UNRELATED);
+    }
+
+    @Test
+    void editedMessageGetsItsCodecAlthoughAnEarlierFailureWroteItsSource() throws IOException {
+        assertCompiles(workspace, ORDER);
+        assertRejected("typo", workspace, TYPO, EDITED_ORDER);
+        assertRejected("typo", workspace, EDITED_ORDER, TYPO);
+
+        assertNextBuildRepairsTheCodec();
+    }
+
+    @Test
+    void unchangedMessageKeepsItsJavadocBesideANewOne() throws IOException {
+        JavaFileObject order = source("shop.Order", "/** An order. */ @KafkaEvent public record Order(int id) {}");
+        assertCompiles(workspace.withOption("-Awirecord.lock=" + lock()), order);
+        assertRejected("typo", workspace, order, message("shop.Refund", "int id"), TYPO);
+
+        assertCompiles(workspace, UNRELATED);
+
+        assertEquals("An order.\n[wirecord: event]", codec(workspace).schema().about());
+        assertEquals(2, blocks().size());
+    }
+
+    @Test
+    void codecIsLinkedToASetterWithANewReturnType() throws IOException {
+        String order = "@KafkaEvent public class Order { private byte id; public byte getId() { return id; }"
+                + " public %s setId(byte id) { this.id = id; %s } public String toString() { return \"id \" + id; } }";
+        assertCompiles(
+                workspace.withOption("-Awirecord.lock=" + lock()), source("shop.Order", order.formatted("void", "")));
+        assertRejected("typo", workspace, source("shop.Order", order.formatted("Order", "return this;")), TYPO);
+
+        assertCompiles(workspace, UNRELATED);
+
+        assertEquals("id 7", read(codec(workspace), "0001 07 00").toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lock, wire.lock, wire.lock", "export, schemas, schemas/Order.json"})
+    void newOptionTakesEffectForAnUnchangedMessage(String option, String value, String file) throws IOException {
+        assertCompiles(workspace, ORDER);
+        assertRejected("typo", workspace.withOption("-Awirecord." + option + "=" + folder.resolve(value)), ORDER, TYPO);
+
+        assertCompiles(workspace, UNRELATED);
+
+        assertTrue(Files.readString(folder.resolve(file)).contains("Order"));
+    }
+
+    @Test
+    void renamedProviderIsCompiledForAnUnchangedMessage() throws IOException {
+        assertCompiles(workspace, EDITED_ORDER);
+        assertRejected("typo", workspace.withOption("-Awirecord.provider=shop.Codecs"), EDITED_ORDER, TYPO);
+
+        assertNextBuildRepairsTheCodec();
+
+        assertTrue(Files.exists(classes.resolve("shop/Codecs.class")));
+    }
+
+    @Test
+    void missingBuilderIsCompiledForAnUnchangedMessage() throws IOException {
+        JavaFileObject order = OrderFixture.order("0", "Line line", "public record Line(int id) {}");
+        Path builder = classes.resolve("shop/Order_LineBuilder.class");
+        assertCompiles(workspace, order);
+        Files.delete(builder);
+        assertRejected("typo", workspace, order, TYPO);
+
+        assertCompiles(workspace, UNRELATED);
+
+        assertTrue(Files.exists(builder));
+    }
+
+    @Test
+    void correctOutputOfAnEarlierReleaseDoesNotFailAStrictBuild() throws IOException {
+        compileWithoutSourceHashes();
+        assertRejected("typo", workspace, ORDER, TYPO);
+
+        assertCompiles(strict(), UNRELATED);
+    }
+
+    @Test
+    void editedMessageGetsItsCodecInOutputOfAnEarlierRelease() throws IOException {
+        compileWithoutSourceHashes();
+        assertRejected("typo", workspace, TYPO, EDITED_ORDER);
+        assertRejected("typo", workspace, EDITED_ORDER, TYPO);
+
+        assertNextBuildRepairsTheCodec();
+    }
+
+    private void compileWithoutSourceHashes() throws IOException {
+        assertCompiles(workspace, ORDER);
+        Path[] sources = Folders.files(generated.resolve("shop")).toArray(Path[]::new);
+        for (Path source : sources) {
+            String text = Files.readString(source);
+            Files.writeString(
+                    source, text.substring(0, text.indexOf("\n    static final long WIRECORD_SOURCE_HASH")) + "}\n");
+        }
+        assertEquals("", open().withOption("-proc:none").compile(sources));
     }
 
     private Path list() {

@@ -1,0 +1,53 @@
+package dev.wirecord.processor.incremental;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.palantir.javapoet.ClassName;
+import dev.wirecord.processor.model.Hashes;
+import java.util.HexFormat;
+import java.util.Set;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.tools.StandardLocation;
+
+/**
+ * The hash of a generated source, which its class keeps in a constant. A later compilation can then tell whether it changes
+ * that class. The previous source cannot tell, because a failed compilation replaces the source but not the class.
+ */
+public final class SourceHash {
+
+    private static final String CONSTANT = "WIRECORD_SOURCE_HASH";
+
+    private final String source;
+    private final String hash;
+
+    /** Hashes a source, together with the sorted signatures that affect its class but do not appear in it. */
+    public SourceHash(String source, Set<String> signatures) {
+        this.source = source;
+        this.hash = Hashes.sha256(source + signatures, Long.BYTES);
+    }
+
+    /** Returns the source with the constant as the last member of its class. */
+    public String sourceWithConstant() {
+        String name = CONSTANT;
+        // A component, a type or a package can have any name.
+        for (int i = 2; source.contains(name); i++) {
+            name = CONSTANT + "_" + i;
+        }
+        // A long, because a class in the same package can shadow String.
+        return source.substring(0, source.lastIndexOf('}')) + "\n    static final long " + name + " = 0x" + hash
+                + "L;\n}\n";
+    }
+
+    /** Returns whether the output has a class that was compiled from this source. Call it before the source is written. */
+    public boolean isCompiled(ProcessingEnvironment environment, ClassOutput output, ClassName type) {
+        if (output.classFile(type.reflectionName()).isEmpty()) {
+            return false;
+        }
+        String path = type.canonicalName().replace('.', '/');
+        String bytes = ClassOutput.read(environment, StandardLocation.CLASS_OUTPUT, path + ".class");
+        // Earlier releases wrote no constant, so only their source can be compared.
+        return bytes.contains(CONSTANT)
+                ? bytes.contains(new String(HexFormat.of().parseHex(hash), ISO_8859_1))
+                : source.equals(ClassOutput.read(environment, StandardLocation.SOURCE_OUTPUT, path + ".java"));
+    }
+}
