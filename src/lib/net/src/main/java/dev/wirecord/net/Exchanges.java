@@ -8,6 +8,7 @@ import dev.wirecord.conversation.Redactor;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.net.internal.dispatch.ExchangeLog;
 import dev.wirecord.net.internal.dispatch.Instrumentation;
+import dev.wirecord.net.internal.guard.GuardSchemas;
 import dev.wirecord.net.internal.probe.MockObserver;
 import dev.wirecord.net.internal.transport.Deadline;
 import dev.wirecord.net.internal.transport.Threads;
@@ -44,7 +45,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
     private static final long LONGEST_SLEEP = 50_000_000;
 
     private final CodecRegistry registry;
-    private final Redactor redactor;
+    private final GuardSchemas guards;
 
     private final ExchangeLog log;
     private final Instrumentation instrumentation;
@@ -53,7 +54,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
         this.log = dispatcher.log();
         this.instrumentation = dispatcher.instrumentation();
         this.registry = dispatcher.registry();
-        this.redactor = new Redactor(registry);
+        this.guards = dispatcher.guards();
     }
 
     /**
@@ -75,12 +76,16 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
      * @throws UncheckedIOException if the file cannot be written
      */
     public void record(Path file) {
-        record(file, redactor.withRecordValues());
+        record(file, redactor().withRecordValues());
     }
 
     /** Records like {@link #record}, but also masks record values and headers. */
     public void recordWithoutValues(Path file) {
-        record(file, redactor);
+        record(file, redactor());
+    }
+
+    private Redactor redactor() {
+        return new Redactor(guards.forMasking());
     }
 
     private void record(Path file, Redactor leavesOut) {
@@ -121,7 +126,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
 
     List<RecordedExchange<?, ?>> snapshot() {
         return log.all().stream()
-                .<RecordedExchange<?, ?>>map(exchange -> new RecordedExchange<>(exchange, registry, redactor, log))
+                .<RecordedExchange<?, ?>>map(exchange -> new RecordedExchange<>(exchange, registry, redactor(), log))
                 .toList();
     }
 
@@ -146,7 +151,7 @@ public final class Exchanges implements Iterable<RecordedExchange<?, ?>> {
         int apiKey = registry.codec(request).apiKey();
         return among.stream()
                 .filter(exchange -> exchange.id().apiKey() == apiKey)
-                .map(exchange -> new RecordedExchange<Q, R>(exchange, registry, redactor, log))
+                .map(exchange -> new RecordedExchange<Q, R>(exchange, registry, redactor(), log))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.wirecord.net.filter;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.entity.Entity;
@@ -63,9 +64,10 @@ final class AuthorizingFilter implements Filter {
     }
 
     private static Optional<PartialRejection> split(Request request, Verdicts verdicts) {
+        CodecRegistry schemas = request.codecs().guards().forEntities();
         return request.isLimited()
-                ? PartialRejection.ofLimited(request.codecs().registry(), request.frame(), verdicts::of)
-                : PartialRejection.of(request.codecs().registry(), request.frame(), verdicts::of);
+                ? PartialRejection.ofLimited(schemas, request.frame(), verdicts::of)
+                : PartialRejection.of(schemas, request.frame(), verdicts::of);
     }
 
     private static FilterState state(FilterContext context) {
@@ -124,7 +126,7 @@ final class AuthorizingFilter implements Filter {
         }
         return request.isKafkaApi(ApiKeys.SHARE_FETCH)
                 ? request.error(KafkaError.INVALID_SHARE_SESSION_EPOCH)
-                : response.rename(verdicts);
+                : response.rename(request.codecs().guards().forEntities(), verdicts);
     }
 
     private CompletionStage<Verdicts> verdicts(

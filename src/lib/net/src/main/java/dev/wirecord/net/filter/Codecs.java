@@ -2,12 +2,11 @@ package dev.wirecord.net.filter;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.conversation.ErrorResponses;
 import dev.wirecord.conversation.RequestId;
-import dev.wirecord.entity.Entities;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.guard.GuardSchemas;
 import dev.wirecord.net.internal.limits.ThrottledLog;
 import java.time.Duration;
 import java.util.Set;
@@ -16,15 +15,12 @@ import java.util.Set;
  * The thread-safe helpers that all connections of a chain share.
  *
  * @param headers decodes the request headers of {@linkplain #isLimited limited} APIs
- * @param requestEntities walks the requests of limited APIs, which have a lower limit than the broker's responses
  */
 record Codecs(
         CodecRegistry registry,
         Frames frames,
         Frames headers,
-        ErrorResponses errors,
-        Entities requestEntities,
-        Entities entities,
+        GuardSchemas guards,
         ThrottledLog log,
         Set<Integer> customApis,
         boolean limitsCustomApis) {
@@ -46,14 +42,11 @@ record Codecs(
         Frames frames = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS).withViews();
         Frames headers = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS.withMaxTaggedFields(MAX_HEADER_TAGS))
                 .withViews();
-        Entities entities = new Entities(registry);
         return new Codecs(
                 registry,
                 frames,
                 headers,
-                new ErrorResponses(registry),
-                entities.withMaxEntities(MAX_ELEMENTS),
-                entities,
+                new GuardSchemas(registry),
                 new ThrottledLog(FilterCall.class, Duration.ofMinutes(1)),
                 Catalog.customApis(registry),
                 limitsCustomApis);

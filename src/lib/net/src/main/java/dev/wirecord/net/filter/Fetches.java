@@ -2,9 +2,9 @@ package dev.wirecord.net.filter;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.internal.fetch.SessionErrors;
 import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.plan.MessagePlan;
-import java.util.Set;
 
 /** What Fetch and ShareFetch have in common when they fail: sessions, and clients that retry at once. */
 final class Fetches {
@@ -13,14 +13,6 @@ final class Fetches {
     private static final int MAX_BACKOFF_MS = 500;
 
     private static final int MIN_BACKOFF_MS = 100;
-
-    private static final Set<KafkaError> SESSION_ERRORS = Set.of(
-            KafkaError.FETCH_SESSION_ID_NOT_FOUND,
-            KafkaError.INVALID_FETCH_SESSION_EPOCH,
-            KafkaError.FETCH_SESSION_TOPIC_ID_ERROR,
-            KafkaError.SHARE_SESSION_NOT_FOUND,
-            KafkaError.INVALID_SHARE_SESSION_EPOCH,
-            KafkaError.SHARE_SESSION_LIMIT_REACHED);
 
     private Fetches() {}
 
@@ -39,7 +31,7 @@ final class Fetches {
      * client's next request names all partitions, and can get the error.
      */
     static KafkaError errorFor(Request request, KafkaError error) {
-        if (SESSION_ERRORS.contains(error) || !isIncremental(request)) {
+        if (SessionErrors.resetsSession(request.apiKey(), error) || !isIncremental(request)) {
             return error;
         }
         return request.apiKey() == ApiKeys.FETCH
@@ -59,7 +51,7 @@ final class Fetches {
 
     /** Reads a field without decoding the request; 0 if its version lacks the field. */
     private static int readInt(Request request, String field) {
-        MessagePlan plan = MessagePlan.of(request.codecs().registry().request(request.apiKey()), request.apiVersion());
+        MessagePlan plan = MessagePlan.of(request.codecs().guards().byName().request(request.apiKey()), request.apiVersion());
         FrameCursor body = plan.openFrame(request.frame());
         FrameCursor value = plan.body().find(body, body.position(), plan.body().field(field));
         return value == null ? 0 : value.readInt32();

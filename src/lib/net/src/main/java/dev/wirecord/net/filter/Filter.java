@@ -138,8 +138,9 @@ public interface Filter {
      * a denied topic in its subscription, and reads the others. Requests that name no such entity pass, so put {@link
      * #allowClientApis()} before it.
      *
-     * <p>In custom messages and a fork's records, the policy sees only the fields that are marked with
-     * {@code entityType}. Resolved topic ids are cached per connection, up to 100,000. To deny by a request's content,
+     * <p>In custom messages, the policy sees only the fields that are marked with {@code entityType}. If a request has
+     * Kafka's API key and message name, it also sees the fields that Kafka's schemas mark, whatever your records call them.
+     * Resolved topic ids are cached per connection, up to 100,000. To deny by a request's content,
      * create this filter inside a general one: {@code Filter.authorize(policy).filter(request, context, next)}.
      *
      * <p>Special cases:

@@ -289,7 +289,7 @@ public final class FilterCall {
         }
         try {
             // Stricter than decoding.
-            failed.entities();
+            failed.entities(failed.codecs().guards().byName());
             return null;
         } catch (MalformedMessageException e) {
             return "the entities of " + failed + " are malformed at byte " + e.offset();

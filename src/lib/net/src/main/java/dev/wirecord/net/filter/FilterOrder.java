@@ -16,7 +16,11 @@ final class FilterOrder {
 
     private FilterOrder() {}
 
-    /** Returns one warning for each such filter. */
+    /**
+     * Returns one warning for each such filter.
+     *
+     * @param registry has the schemas that {@link Filter#authorize} reads
+     */
     static List<String> warnings(List<Filter> filters, CodecRegistry registry) {
         List<String> warnings = new ArrayList<>();
         Set<Integer> servedKeys = new LinkedHashSet<>();

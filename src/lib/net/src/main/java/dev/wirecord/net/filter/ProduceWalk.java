@@ -73,7 +73,7 @@ final class ProduceWalk extends FieldWalk<ProduceWalk.Role> {
      * @throws dev.wirecord.error.KafkaCodecException if the request is malformed
      */
     static void forEachBatch(Request produce, Consumer<Batch> action) {
-        MessageCodec<?> codec = produce.codecs().registry().request(produce.apiKey());
+        MessageCodec<?> codec = produce.codecs().guards().byName().request(produce.apiKey());
         MessagePlan plan = MessagePlan.of(codec, produce.apiVersion());
         new ProduceWalk(plan, produce.frame(), action, (partition, code) -> {}).walkAll(plan, FIELDS);
     }
@@ -84,7 +84,7 @@ final class ProduceWalk extends FieldWalk<ProduceWalk.Role> {
      * @throws dev.wirecord.error.KafkaCodecException if the response is malformed
      */
     static void forEachErrorCode(Request produce, Response response, ObjIntConsumer<Partition> action) {
-        MessageCodec<?> codec = produce.codecs().registry().response(produce.apiKey());
+        MessageCodec<?> codec = produce.codecs().guards().byName().response(produce.apiKey());
         MessagePlan plan = MessagePlan.of(codec, produce.apiVersion());
         new ProduceWalk(plan, response.frame(), batch -> {}, action).walkAll(plan, FIELDS);
     }

@@ -1,5 +1,6 @@
 package dev.wirecord.net.filter;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.kafka.ShareFetchRequest;
 import dev.wirecord.net.internal.fetch.ShareSession;
@@ -66,7 +67,7 @@ public final class RecordFilter implements Filter {
             return next.send(request);
         }
         if (api == ApiKeys.PRODUCE) {
-            return SelectedTopics.resolve(request.entities(), topics, request, context)
+            return SelectedTopics.resolve(request.entities(schemas(request)), topics, request, context)
                     .thenCompose(selected -> selected.isEmpty()
                             ? next.send(request)
                             : new ProduceMapping(request, selected, context, () -> batches(onProduce, context))
@@ -105,8 +106,12 @@ public final class RecordFilter implements Filter {
     private CompletionStage<Response> fetch(
             Request request, FilterContext context, Next next, BiFunction<SelectedTopics, Response, Response> mapping) {
         return next.send(request)
-                .thenCompose(response -> SelectedTopics.resolve(response.entities(), topics, request, context)
+                .thenCompose(response -> SelectedTopics.resolve(response.entities(schemas(request)), topics, request, context)
                         .thenApply(selected -> selected.isEmpty() ? response : mapping.apply(selected, response)));
+    }
+
+    private static CodecRegistry schemas(Request request) {
+        return request.codecs().guards().forRecords();
     }
 
     private BatchMapper batches(RecordMapper mapper, FilterContext context) {

@@ -1,5 +1,6 @@
 package dev.wirecord.net.filter;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.ErrorResponses;
@@ -137,30 +138,39 @@ public final class Request {
 
     /**
      * Lists the topics, groups and transactional ids, without decoding the request. Newer versions of Produce, Fetch and other
-     * APIs have only topic ids, which {@link FilterContext#topicNames} resolves.
+     * APIs have only topic ids, which {@link FilterContext#topicNames} resolves. If your own record has Kafka's API key
+     * and message name, Kafka's schema identifies the fields that the record does not mark.
      *
      * @throws UnsupportedEntityException if the request of a {@linkplain FilterChain#isLimited limited} API has more than
      *     250,000. If it leaves the filter, the client gets POLICY_VIOLATION
      * @throws KafkaCodecException as {@link Entities#list(ByteBuffer)} does
      */
     public List<Entity> entities() {
-        return entityWalker().list(frame());
+        return entities(codecs.guards().forEntities());
+    }
+
+    List<Entity> entities(CodecRegistry schemas) {
+        return entityWalker(schemas).list(frame());
     }
 
     /**
      * Returns this request with its entities renamed or dropped. Long records and bytes are not copied. Topic ids pass unless
      * the mapper drops them; {@link Filter#authorize} checks them by name.
      *
+     * <p>In your own record of one of Kafka's APIs, it finds only the fields that have an {@code entityType} or, as for
+     * topic ids, Kafka's name. The first call logs a warning for each record in which it would skip a field.
+     *
      * @throws UnsupportedEntityException if the mapper rejects a pattern, or the request of a limited API has more than
      *     250,000 entities. If it leaves the filter, the client gets POLICY_VIOLATION
      * @throws KafkaCodecException as {@link Entities#rename(ByteBuffer, EntityMapper)} does
      */
     public Request rename(EntityMapper mapper) {
-        return withFrame(new FrameParts(entityWalker().rename(frame(), mapper)));
+        return withFrame(new FrameParts(entityWalker(codecs.guards().forRename()).rename(frame(), mapper)));
     }
 
-    private Entities entityWalker() {
-        return isLimited() ? codecs.requestEntities() : codecs.entities();
+    private Entities entityWalker(CodecRegistry schemas) {
+        Entities entities = new Entities(schemas);
+        return isLimited() ? entities.withMaxEntities(Codecs.MAX_ELEMENTS) : entities;
     }
 
     boolean isLimited() {
@@ -227,8 +237,12 @@ public final class Request {
     }
 
     Response error(KafkaError error, @Nullable String message) {
-        ErrorResponses errors = isLimited() ? codecs.errors() : codecs.errors().withoutSizeLimit();
-        Response response = errors.createFrame(frame(), Fetches.errorFor(this, error), message)
+        KafkaError sent = Fetches.errorFor(this, error);
+        Response response = codecs.guards().forError(apiKey(), expectsResponse, sent).stream()
+                .map(ErrorResponses::new)
+                .map(errors -> isLimited() ? errors : errors.withoutSizeLimit())
+                .flatMap(errors -> errors.createFrame(frame(), sent, message).stream())
+                .findFirst()
                 .map(this::errorFrom)
                 .orElse(Response.disconnect());
         // This error has a version of its own, which encoding the record selects.

@@ -47,7 +47,7 @@ final class RequestTimeouts {
         }
         try {
             MessagePlan plan =
-                    MessagePlan.of(request.codecs().registry().request(request.apiKey()), request.apiVersion());
+                    MessagePlan.of(request.codecs().guards().byName().request(request.apiKey()), request.apiVersion());
             List<FieldPlan> fields = plan.body().fields();
             for (String name : FIELDS) {
                 for (FieldPlan field : fields) {

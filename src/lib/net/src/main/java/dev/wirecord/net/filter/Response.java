@@ -1,5 +1,6 @@
 package dev.wirecord.net.filter;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.BrokerAddress;
 import dev.wirecord.conversation.BrokerAddresses;
 import dev.wirecord.entity.Entities;
@@ -100,21 +101,28 @@ public final class Response {
     public List<Entity> entities() {
         return content == null
                 ? List.of()
-                : content.request().codecs().entities().list(content.request().entityContext(), frame());
+                : entities(content.request().codecs().guards().forEntities());
+    }
+
+    List<Entity> entities(CodecRegistry schemas) {
+        return content == null
+                ? List.of()
+                : new Entities(schemas).list(content.request().entityContext(), frame());
     }
 
     /**
-     * Returns this response with its entities renamed or dropped. Long records and bytes are not copied.
+     * Returns this response with its entities renamed or dropped. Long records and bytes are not copied. In your own
+     * records it finds the fields that {@link Request#rename} describes.
      *
      * @throws KafkaCodecException as {@link Entities#rename(ByteBuffer, ByteBuffer, EntityMapper)} does
      */
     public Response rename(EntityMapper mapper) {
-        if (content == null) {
-            return this;
-        }
-        Request request = content.request();
-        return with(
-                request, new FrameParts(request.codecs().entities().rename(request.entityContext(), frame(), mapper)));
+        return content == null ? this : rename(content.request().codecs().guards().forRename(), mapper);
+    }
+
+    Response rename(CodecRegistry schemas, EntityMapper mapper) {
+        Request request = content().request();
+        return with(request, new FrameParts(new Entities(schemas).rename(request.entityContext(), frame(), mapper)));
     }
 
     ByteBuffer frame() {
@@ -131,8 +139,8 @@ public final class Response {
             return this;
         }
         Request request = content.request();
-        ByteBuffer replaced =
-                new BrokerAddresses(request.codecs().registry(), replacement).replace(request.id(), frame());
+        CodecRegistry schemas = request.codecs().guards().forAddresses(request.id());
+        ByteBuffer replaced = new BrokerAddresses(schemas, replacement).replace(request.id(), frame());
         return with(request, new FrameParts(replaced));
     }
 

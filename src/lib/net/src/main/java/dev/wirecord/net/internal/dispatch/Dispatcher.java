@@ -5,6 +5,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
+import dev.wirecord.net.internal.guard.GuardSchemas;
 import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.rule.Rules;
 import java.lang.System.Logger;
@@ -22,6 +23,7 @@ public final class Dispatcher {
     private static final Logger LOG = SafeLogger.of(Dispatcher.class);
 
     private final CodecRegistry registry;
+    private final GuardSchemas guards;
     private final ExecutorService threads;
     private final ResponseFactory responses;
     private final Rules rules = new Rules();
@@ -47,8 +49,9 @@ public final class Dispatcher {
     /** Creates the dispatcher of a server. */
     public Dispatcher(CodecRegistry registry, PipelineConfig config, ServiceConfig service, ExecutorService threads) {
         this.registry = registry;
+        this.guards = new GuardSchemas(registry);
         this.threads = threads;
-        this.responses = new ResponseFactory(registry);
+        this.responses = new ResponseFactory(registry, guards);
         this.log = new ExchangeLog(config.keepsHistory());
         this.filters = config.chain(registry);
         this.metrics = new MetricsReporter(config.metrics());
@@ -75,6 +78,10 @@ public final class Dispatcher {
 
     public CodecRegistry registry() {
         return registry;
+    }
+
+    public GuardSchemas guards() {
+        return guards;
     }
 
     public ExecutorService threads() {

@@ -44,7 +44,7 @@ final class PartialFailure implements EntityMapper {
     Optional<CompletionStage<PipelineResponse>> apply(PipelineRequest request, Handler next) throws IOException {
         ByteBuffer frame = request.exchange().frame();
         PartialRejection rejection =
-                PartialRejection.of(dispatcher.registry(), frame, this::errorOf).orElse(null);
+                PartialRejection.of(dispatcher.guards().forEntities(), frame, this::errorOf).orElse(null);
         if (rejection == null) {
             // A newer rule may have removed the selected elements already. The rest must not fail in their place.
             return hasMatched ? Optional.empty() : Optional.of(next.handle(request));
@@ -71,7 +71,7 @@ final class PartialFailure implements EntityMapper {
                             .edit(passed, response, body -> keep(all, kept, (CreateAclsResponse) body)));
             return Optional.of(forward(request, dropping, rejection::merge));
         }
-        Entities walker = new Entities(dispatcher.registry());
+        Entities walker = new Entities(dispatcher.guards().forEntities());
         return Optional.of(forward(
                 request, next, response -> rejection.merge(FilterStage.join(walker.rename(frame, response, this)))));
     }

@@ -6,6 +6,7 @@ import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.net.internal.RuleInput;
 import dev.wirecord.net.internal.fetch.SessionPartitions;
 import dev.wirecord.net.internal.fetch.TopicKey;
+import dev.wirecord.net.internal.guard.GuardSchemas;
 import dev.wirecord.schema.EntityType;
 import java.util.Collection;
 import java.util.HashSet;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestEntities implements RuleInput {
 
     private final PipelineRequest request;
-    private final Entities entities;
+    private final GuardSchemas guards;
     private final Optional<SessionPartitions> session;
     private final Function<Collection<UUID>, Map<UUID, String>> resolver;
     private @Nullable List<Entity> listed;
@@ -37,11 +38,11 @@ final class RequestEntities implements RuleInput {
      */
     RequestEntities(
             PipelineRequest request,
-            Entities entities,
+            GuardSchemas guards,
             Optional<SessionPartitions> session,
             Function<Collection<UUID>, Map<UUID, String>> resolver) {
         this.request = request;
-        this.entities = entities;
+        this.guards = guards;
         this.session = session;
         this.resolver = resolver;
     }
@@ -85,7 +86,7 @@ final class RequestEntities implements RuleInput {
     private List<Entity> listed() {
         if (listed == null) {
             try {
-                listed = entities.list(request.exchange().frame()).stream()
+                listed = new Entities(guards.forEntities()).list(request.exchange().frame()).stream()
                         .filter(entity -> !entity.isPattern())
                         .toList();
             } catch (KafkaCodecException e) {

@@ -17,6 +17,7 @@ import dev.wirecord.kafka.ApiVersionsResponseBuilder;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionLimits;
+import dev.wirecord.net.internal.guard.GuardSchemas;
 import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.limits.ThrottledLog;
 import dev.wirecord.schema.MessageSchema;
@@ -28,6 +29,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Creates, changes and encodes responses with the codecs of one registry. Thread-safe. */
 public final class ResponseFactory {
@@ -37,11 +39,13 @@ public final class ResponseFactory {
     private final CodecRegistry registry;
     private final Frames frames;
     private final ErrorResponses errors;
+    private final GuardSchemas guards;
 
-    ResponseFactory(CodecRegistry registry) {
+    ResponseFactory(CodecRegistry registry, GuardSchemas guards) {
         this.registry = registry;
         this.frames = new Frames(registry, ReadProfile.KAFKA, Catalog.LIMITS);
         this.errors = new ErrorResponses(registry);
+        this.guards = guards;
     }
 
     Frames frames() {
@@ -85,7 +89,9 @@ public final class ResponseFactory {
                     new ApiVersionsResponseBuilder().errorCode(error.code()).build());
         }
         try {
-            return errors.create(request.decodeAgain(), request.id().apiVersion(), error)
+            return errors(request, error)
+                    .flatMap(each -> each.create(request.decodeAgain(), request.id().apiVersion(), error).stream())
+                    .findFirst()
                     .<PipelineResponse>map(PipelineResponse.Body::new)
                     .orElse(PipelineResponse.close());
         } catch (KafkaCodecException e) {
@@ -95,6 +101,11 @@ public final class ResponseFactory {
                     e);
             return PipelineResponse.close();
         }
+    }
+
+    private Stream<ErrorResponses> errors(PipelineRequest request, KafkaError error) {
+        return guards.forError(request.id().apiKey(), request.exchange().expectsResponse(), error).stream()
+                .map(ErrorResponses::new);
     }
 
     /** Responds to a request whose record cannot be created, or closes the connection if no response can carry an error. */
@@ -162,7 +173,9 @@ public final class ResponseFactory {
     /** Puts an error into an existing response, or closes the connection if it has no place for one. */
     PipelineResponse mark(PipelineRequest request, PipelineResponse response, KafkaError error) {
         return body(request, response)
-                .map(body -> errors.mark(body, request.id().apiVersion(), error)
+                .map(body -> errors(request, error)
+                        .flatMap(each -> each.mark(body, request.id().apiVersion(), error).stream())
+                        .findFirst()
                         .<PipelineResponse>map(PipelineResponse.Body::new)
                         .orElse(error == KafkaError.NONE ? response : PipelineResponse.close()))
                 .orElse(response);

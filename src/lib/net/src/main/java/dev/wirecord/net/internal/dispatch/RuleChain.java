@@ -2,7 +2,6 @@ package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.entity.Entities;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.frame.ResponseFrame;
@@ -77,7 +76,7 @@ public final class RuleChain implements Handler {
             return terminal.handle(request);
         }
         RequestEntities entities = new RequestEntities(
-                request, new Entities(dispatcher.registry()), session, ids -> topicNames.resolve(request, ids));
+                request, dispatcher.guards(), session, ids -> topicNames.resolve(request, ids));
         RequestContext context = request.session().context(decoded.header());
         Iterator<Decision<Object, Object>> decisions;
         try {

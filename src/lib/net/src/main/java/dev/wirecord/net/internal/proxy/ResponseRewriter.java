@@ -28,7 +28,6 @@ final class ResponseRewriter {
     private static final int MAX_KEPT_BYTES = 1 << 20;
 
     private final Dispatcher dispatcher;
-    private final CodecRegistry registry;
     private final ProxiedCluster cluster;
     private final ClusterDiscovery discovery;
     private final ProxyVersions versions;
@@ -36,7 +35,6 @@ final class ResponseRewriter {
     ResponseRewriter(
             Dispatcher dispatcher, ProxiedCluster cluster, ClusterDiscovery discovery, ProxyVersions versions) {
         this.dispatcher = dispatcher;
-        this.registry = dispatcher.registry();
         this.cluster = cluster;
         this.discovery = discovery;
         this.versions = versions;
@@ -59,7 +57,7 @@ final class ResponseRewriter {
 
     private ByteBuffer replaceAddresses(Exchange exchange, ByteBuffer frame) {
         List<BrokerAddress> unknown = new ArrayList<>();
-        BrokerAddresses known = new BrokerAddresses(registry, broker -> {
+        BrokerAddresses known = new BrokerAddresses(dispatcher.guards().forAddresses(exchange.id()), broker -> {
             if (cluster.hasPort(broker)) {
                 return cluster.replace(broker);
             }
@@ -98,8 +96,9 @@ final class ResponseRewriter {
         StreamedFrame frame = frames.passTo(client, copy);
         if (request.id().apiKey() == ApiKeys.FETCH) {
             try {
+                CodecRegistry schemas = dispatcher.guards().forAddresses(request.id());
                 StreamedFetch.pass(
-                        registry.response(ApiKeys.FETCH).schema(), request.id().apiVersion(), frame);
+                        schemas.response(ApiKeys.FETCH).schema(), request.id().apiVersion(), frame);
             } catch (KafkaCodecException e) {
                 dispatcher.countUndecoded(request, e);
             }

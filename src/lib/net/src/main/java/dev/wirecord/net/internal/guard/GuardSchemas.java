@@ -1,0 +1,175 @@
+package dev.wirecord.net.internal.guard;
+
+import dev.wirecord.codec.Api;
+import dev.wirecord.codec.CodecEntry;
+import dev.wirecord.codec.CodecProvider;
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.conversation.RequestId;
+import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.internal.KafkaLayouts;
+import dev.wirecord.net.internal.fetch.SessionErrors;
+import dev.wirecord.schema.MessageType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Provides the schemas with which each guard reads the messages of a registry, and logs a guard's warnings at its first
+ * use. A schema is completed only when it is needed, because a program may create a chain for each connection.
+ * Thread-safe.
+ */
+public final class GuardSchemas {
+
+    private final CodecRegistry registry;
+
+    /** The user's messages that have one of Kafka's API keys. */
+    private final List<CodecEntry> replacing;
+
+    private final CodecRegistry byName;
+    private final CodecRegistry byNameOrLayout;
+    private final Map<CodecEntry, CompletedCodec<?>> completed = new ConcurrentHashMap<>();
+    private final Map<Integer, Boolean> kafkaLayouts = new ConcurrentHashMap<>();
+    private final Set<Guard> used = ConcurrentHashMap.newKeySet();
+
+    public GuardSchemas(CodecRegistry registry) {
+        this.registry = registry;
+        List<CodecEntry> entries = new ArrayList<>();
+        for (Api api : registry.apis()) {
+            replacing(api, Api::request).ifPresent(entries::add);
+            replacing(api, Api::response).ifPresent(entries::add);
+        }
+        this.replacing = List.copyOf(entries);
+        this.byName = withCompleted(
+                entries.stream().filter(entry -> hasKafkaName(entry.apiKey())).toList());
+        this.byNameOrLayout = withCompleted(replacing);
+    }
+
+    private static Optional<CodecEntry> replacing(Api api, Function<Api, Optional<CodecEntry>> message) {
+        // Retired APIs have no codec.
+        return Catalog.REGISTRY
+                .api(api.apiKey())
+                .flatMap(message)
+                .filter(kafka -> !kafka.versions().isNone())
+                .flatMap(kafka -> message.apply(api)
+                        .filter(own ->
+                                !own.versions().isNone() && !own.recordName().equals(kafka.recordName())));
+    }
+
+    private CodecRegistry withCompleted(List<CodecEntry> entries) {
+        return entries.isEmpty() ? registry : registry.with(new CompletedCodecs(entries));
+    }
+
+    /** Returns whether the records for a key have Kafka's message name or Kafka's layout. */
+    public boolean isKafkaApi(int apiKey) {
+        return hasKafkaName(apiKey) || hasKafkaLayout(apiKey);
+    }
+
+    private boolean hasKafkaName(int apiKey) {
+        return !Catalog.isCustom(registry, apiKey);
+    }
+
+    private boolean hasKafkaLayout(int apiKey) {
+        return kafkaLayouts.computeIfAbsent(apiKey, key -> KafkaLayouts.hasKafkaLayout(registry, key));
+    }
+
+    /** Returns whether a request has Kafka's name, and the catalog's records can read it and its response. */
+    public boolean isReadableWithCatalog(RequestId id) {
+        int apiKey = id.apiKey();
+        return KafkaLayouts.versions(Catalog.REGISTRY, apiKey, Api::request).contains(id.apiVersion())
+                && (replacing.isEmpty() || (hasKafkaName(apiKey) && hasKafkaLayout(apiKey)));
+    }
+
+    /** Returns the schemas that are completed if the request has Kafka's name, without logging a warning. */
+    public CodecRegistry byName() {
+        return byName;
+    }
+
+    /** Returns the schemas for listing and dropping entities. A small custom API can have Kafka's layout by accident. */
+    public CodecRegistry forEntities() {
+        return use(Guard.ENTITIES, byName);
+    }
+
+    /** Returns the records' own schemas, because renaming more fields would hide what is stored under unchanged names. */
+    public CodecRegistry forRename() {
+        return use(Guard.RENAME, registry);
+    }
+
+    /** Returns the schemas with which the record filter finds its topics. */
+    public CodecRegistry forRecords() {
+        return use(Guard.RECORDS, byNameOrLayout);
+    }
+
+    /** Returns the schemas for masking secrets and record values. */
+    public CodecRegistry forMasking() {
+        return use(Guard.MASKING, byNameOrLayout);
+    }
+
+    /** Returns the schemas for the broker addresses in a response, which are Kafka's if the record lacks the version. */
+    public CodecRegistry forAddresses(RequestId id) {
+        CodecRegistry schemas = use(Guard.ADDRESSES, byNameOrLayout);
+        boolean isMissing = !replacing.isEmpty()
+                && !KafkaLayouts.versions(registry, id.apiKey(), Api::response).contains(id.apiVersion());
+        return isMissing && isKafkaApi(id.apiKey()) ? Catalog.REGISTRY : schemas;
+    }
+
+    /**
+     * Returns the schemas from which to create an error response, to be tried in order. The record's own comes first, so
+     * that its responses keep their bytes. It cannot tell a session's error code or {@code acks} from other fields.
+     */
+    public List<CodecRegistry> forError(int apiKey, boolean expectsResponse, KafkaError error) {
+        if (!hasKafkaName(apiKey) || replacing.stream().noneMatch(entry -> entry.apiKey() == apiKey)) {
+            return List.of(registry);
+        }
+        return !expectsResponse || SessionErrors.resetsSession(apiKey, error)
+                ? List.of(byName)
+                : List.of(registry, byName);
+    }
+
+    private CodecRegistry use(Guard guard, CodecRegistry schemas) {
+        if (!replacing.isEmpty() && !used.contains(guard) && used.add(guard)) {
+            for (CodecEntry entry : replacing) {
+                if (isKafkaApi(entry.apiKey())) {
+                    GuardWarning.check(guard, completed(entry), codec(schemas, entry));
+                }
+            }
+        }
+        return schemas;
+    }
+
+    private CompletedCodec<?> completed(CodecEntry entry) {
+        return completed.computeIfAbsent(
+                entry, key -> new CompletedCodec<>(codec(registry, key), codec(Catalog.REGISTRY, key)));
+    }
+
+    private static MessageCodec<?> codec(CodecRegistry registry, CodecEntry entry) {
+        return entry.type() == MessageType.REQUEST
+                ? registry.request(entry.apiKey())
+                : registry.response(entry.apiKey());
+    }
+
+    /** Keeps the registry's own entries, because the codecs of the command's schema files all have one record class. */
+    private final class CompletedCodecs implements CodecProvider {
+        private final List<CodecEntry> entries;
+
+        CompletedCodecs(List<CodecEntry> entries) {
+            this.entries = entries;
+        }
+
+        @Override
+        public List<CodecEntry> entries() {
+            return entries;
+        }
+
+        @Override
+        public MessageCodec<?> codec(int index) {
+            CodecEntry entry = entries.get(index);
+            return isKafkaApi(entry.apiKey()) ? completed(entry) : GuardSchemas.codec(registry, entry);
+        }
+    }
+}
