@@ -3,7 +3,6 @@ package dev.wirecord.net.internal.dispatch;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.ShareFetchRequest;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FetchErrorInjector {
 
-    private final ResponseFactory responses;
+    private final CatalogRecords records;
     private final SessionPartitions fetchSession = new SessionPartitions();
     private final SessionPartitions shareSession = new SessionPartitions();
 
@@ -44,23 +43,13 @@ final class FetchErrorInjector {
     private @Nullable KafkaError owed;
     private BooleanSupplier isOwedCancelled = () -> false;
 
-    FetchErrorInjector(ResponseFactory responses) {
-        this.responses = responses;
+    FetchErrorInjector(CatalogRecords records) {
+        this.records = records;
     }
 
-    /** Notes a request of the client, and returns its partitions if it is one of Kafka's own fetch requests. */
+    /** Notes a request of the client, and returns its partitions if it is Kafka's Fetch or ShareFetch. */
     Optional<SessionPartitions> track(PipelineRequest request) {
-        int api = request.id().apiKey();
-        if (request.exchange().isToken() || (api != ApiKeys.FETCH && api != ApiKeys.SHARE_FETCH)) {
-            return Optional.empty();
-        }
-        Object body;
-        try {
-            body = request.decode().body();
-        } catch (KafkaCodecException e) {
-            // A proxy forwards what it cannot decode.
-            return Optional.empty();
-        }
+        Object body = fetchOf(request);
         if (body instanceof FetchRequest fetch) {
             fetchSession.update(fetch);
             return Optional.of(fetchSession);
@@ -75,6 +64,14 @@ final class FetchErrorInjector {
         return Optional.empty();
     }
 
+    /** Returns the catalog's record of a Fetch or ShareFetch, and null for any other request. */
+    private @Nullable Object fetchOf(PipelineRequest request) {
+        int api = request.id().apiKey();
+        return request.exchange().isToken() || (api != ApiKeys.FETCH && api != ApiKeys.SHARE_FETCH)
+                ? null
+                : records.body(request).orElse(null);
+    }
+
     /** Returns the error that a request gets because the one before it could not carry it. */
     Optional<KafkaError> owed(Exchange exchange) {
         KafkaError error = owed;
@@ -87,12 +84,12 @@ final class FetchErrorInjector {
     }
 
     /** Returns the error for a request now, so that the client comes to see the given one. */
-    KafkaError first(RequestEntities entities, KafkaError error) {
-        Object request = entities.body();
-        if (request instanceof FetchRequest fetch && fetch.sessionEpoch() > 0) {
+    KafkaError first(PipelineRequest request, RequestEntities entities, KafkaError error) {
+        Object body = fetchOf(request);
+        if (body instanceof FetchRequest fetch && fetch.sessionEpoch() > 0) {
             return later(ApiKeys.FETCH, entities, error, KafkaError.FETCH_SESSION_ID_NOT_FOUND);
         }
-        if (request instanceof ShareFetchRequest fetch && fetch.shareSessionEpoch() > 0) {
+        if (body instanceof ShareFetchRequest fetch && fetch.shareSessionEpoch() > 0) {
             return later(ApiKeys.SHARE_FETCH, entities, error, KafkaError.SHARE_SESSION_NOT_FOUND);
         }
         return error;
@@ -105,18 +102,18 @@ final class FetchErrorInjector {
         return now;
     }
 
-    /** Fails some topics of a request; empty if it is not one of Kafka's own fetch requests. */
+    /** Fails some topics of a request; empty if it is not Kafka's Fetch or ShareFetch. */
     Optional<CompletionStage<PipelineResponse>> failTopics(
             PipelineRequest request, InjectedError<?> injected, RequestEntities entities, Handler next)
             throws IOException {
         Predicate<TopicKey> fails = topic -> injected.topics().contains(entities.nameOf(topic));
-        Object body = request.decode().body();
+        Object body = fetchOf(request);
         if (body instanceof FetchRequest) {
             // A Fetch changes nothing, so the broker may as well see it.
             FailedFetchTopics failed = new FailedFetchTopics(select(fetchSession, fails), injected.error());
             request.requireWholeResponse();
             return Optional.of(next.handle(request)
-                    .thenApply(response -> responses.edit(request, response, old -> failed.mark((FetchResponse) old))));
+                    .thenApply(response -> records.edit(request, response, FetchResponse.class, failed::mark)));
         }
         if (body instanceof ShareFetchRequest fetch) {
             FailedFetchTopics failed = new FailedFetchTopics(select(shareSession, fails), injected.error());
@@ -125,11 +122,11 @@ final class FetchErrorInjector {
             if (!injected.isAfterHandling()) {
                 failing.addAll(failed.partitions().keySet());
                 suspended.addAll(failing);
-                forwarded = request.derive(failed.suspend(fetch));
+                forwarded = records.derive(request, failed.suspend(fetch));
             }
             return Optional.of(next.handle(forwarded)
                     .thenApply(response ->
-                            responses.edit(request, response, old -> failed.mark(fetch, (ShareFetchResponse) old))));
+                            records.edit(request, response, ShareFetchResponse.class, old -> failed.mark(fetch, old))));
         }
         return Optional.empty();
     }
@@ -137,14 +134,13 @@ final class FetchErrorInjector {
     /** Returns the request for the broker, with the suspended topics that no longer fail. */
     PipelineRequest resume(PipelineRequest request) {
         if (suspended.size() == failing.size()
-                || request.id().apiKey() != ApiKeys.SHARE_FETCH
-                || !(request.decode().body() instanceof ShareFetchRequest fetch)) {
+                || !(fetchOf(request) instanceof ShareFetchRequest fetch)) {
             return request;
         }
         Map<TopicKey, List<Integer>> recovered =
                 select(shareSession, topic -> suspended.contains(topic) && !failing.contains(topic));
         suspended.retainAll(failing);
-        return request.derive(FailedFetchTopics.resume(fetch, recovered));
+        return records.derive(request, FailedFetchTopics.resume(fetch, recovered));
     }
 
     private static Map<TopicKey, List<Integer>> select(SessionPartitions session, Predicate<TopicKey> condition) {

@@ -1,5 +1,6 @@
 package dev.wirecord.net.internal.dispatch;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.entity.Entities;
 import dev.wirecord.entity.Entity;
@@ -62,13 +63,14 @@ final class PartialFailure implements EntityMapper {
         if (!injected.isAfterHandling()) {
             return Optional.of(forward(request.derive(remaining.get()), next, rejection::merge));
         }
-        if (request.decode().body() instanceof CreateAclsRequest all) {
-            CreateAclsRequest kept =
-                    (CreateAclsRequest) request.derive(remaining.get()).decode().body();
+        CatalogRecords records = new CatalogRecords(dispatcher);
+        if (request.id().apiKey() == ApiKeys.CREATE_ACLS
+                && records.body(request).orElse(null) instanceof CreateAclsRequest all) {
+            CreateAclsRequest kept = (CreateAclsRequest)
+                    records.body(request.derive(remaining.get())).orElseThrow();
             Handler dropping = passed -> next.handle(passed)
-                    .thenApply(response -> dispatcher
-                            .responses()
-                            .edit(passed, response, body -> keep(all, kept, (CreateAclsResponse) body)));
+                    .thenApply(response ->
+                            records.edit(passed, response, CreateAclsResponse.class, body -> keep(all, kept, body)));
             return Optional.of(forward(request, dropping, rejection::merge));
         }
         Entities walker = new Entities(dispatcher.guards().forEntities());

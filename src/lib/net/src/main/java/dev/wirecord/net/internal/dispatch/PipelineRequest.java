@@ -57,11 +57,6 @@ public final class PipelineRequest {
         return derived;
     }
 
-    /** Derives a request with the same header and another record. */
-    PipelineRequest derive(Object body) {
-        return derive(ByteBuffer.wrap(frames.encodeRequest(decode().header(), body)));
-    }
-
     /** Returns whether the response returns to an earlier stage instead of going to the client. */
     public boolean isDerived() {
         return origin != null;

@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Creates, changes and encodes responses with the codecs of one registry. Thread-safe. */
@@ -178,14 +177,6 @@ public final class ResponseFactory {
                         .findFirst()
                         .<PipelineResponse>map(PipelineResponse.Body::new)
                         .orElse(error == KafkaError.NONE ? response : PipelineResponse.close()))
-                .orElse(response);
-    }
-
-    /** Changes the record of a response, if it has one. */
-    PipelineResponse edit(PipelineRequest request, PipelineResponse response, UnaryOperator<Object> change) {
-        return body(request, response)
-                .map(change)
-                .<PipelineResponse>map(PipelineResponse.Body::new)
                 .orElse(response);
     }
 

@@ -49,7 +49,7 @@ public final class RuleChain implements Handler {
         this.responses = dispatcher.responses();
         this.precedence = precedence;
         this.terminal = terminal;
-        this.fetchErrors = new FetchErrorInjector(responses);
+        this.fetchErrors = new FetchErrorInjector(new CatalogRecords(dispatcher));
         this.topicNames = new TopicNameLookup(terminal, responses);
     }
 
@@ -191,7 +191,7 @@ public final class RuleChain implements Handler {
             // Clients ignore a Metadata response without brokers, so the error goes into the real one.
             return next.handle(request).thenApply(response -> responses.mark(request, response, error));
         }
-        PipelineResponse failure = responses.error(request, fetchErrors.first(entities, error));
+        PipelineResponse failure = responses.error(request, fetchErrors.first(request, entities, error));
         return isAfterHandling ? next.handle(request).thenApply(failure::replace) : failure.now();
     }
 
