@@ -4,6 +4,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.net.filter.RequestMetrics.Outcome;
 import dev.wirecord.net.internal.RejectedValues;
+import dev.wirecord.net.internal.authentication.AuthenticatingUpstream;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.internal.relay.RuledUpstream;
@@ -201,6 +202,11 @@ public final class FilterCall {
         return hasValidSession || evidence.isValid() || !connection.dependsOnUpstreamSession(evidence)
                 ? CompletableFuture.completedFuture(null)
                 : connection.upstreamSession().verify(this, connection, served).thenRun(() -> hasValidSession = true);
+    }
+
+    /** Returns whether a server has passed on the request as a step of its client's authentication. */
+    boolean isAuthenticating() {
+        return upstream instanceof AuthenticatingUpstream;
     }
 
     SessionEvidence evidence() {

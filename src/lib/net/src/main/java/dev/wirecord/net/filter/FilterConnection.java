@@ -207,7 +207,7 @@ public final class FilterConnection implements AutoCloseable {
         if (VersionLimits.isTooNew(exchange.id(), codecs.registry()) && (sasl == null || sasl.admitsApiVersions())) {
             RequestHeader header =
                     new RequestHeader(ApiKeys.API_VERSIONS, 0, exchange.id().correlationId(), null);
-            Request request = new Request(Codecs.CATALOG, header, frame, true);
+            Request request = new Request(Codecs.CATALOG, header, frame, true, false);
             call.skipFilters(request.respond(VersionLimits.unsupportedVersion(codecs.registry())), Outcome.RESPONDED);
         } else if (exchange.isToken()) {
             disconnect(call, "filters cannot inspect a frame without a request header, such as a raw SASL token");
@@ -220,7 +220,7 @@ public final class FilterConnection implements AutoCloseable {
         } else {
             Frames frames = codecs.isLimited(exchange.id().apiKey()) ? codecs.headers() : codecs.frames();
             RequestHeader header = frames.decodeRequestHeader(frame.whole());
-            Request request = new Request(codecs, header, frame, exchange.expectsResponse());
+            Request request = new Request(codecs, header, frame, exchange.expectsResponse(), call.isAuthenticating());
             call.extendTimeout(requestTimeouts.extensionMs(request));
             if (request.isKafkaApi(ApiKeys.PRODUCE) && request.expectsResponse()) {
                 admitInOrder(request, produceOrder.ticket(request), call);

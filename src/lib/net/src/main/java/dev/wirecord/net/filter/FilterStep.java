@@ -59,15 +59,22 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
     }
 
     private CompletionStage<Response> filter(Request request) {
-        return attempt(() -> connection
-                .filters()
-                .get(index)
-                .filter(request, new StepContext(this, request), new FilterStep(connection, call, index + 1, isOwn)));
+        Filter filter = connection.filters().get(index);
+        Next next = new FilterStep(connection, call, index + 1, isOwn);
+        if (request.isStepWithUnrelatedKey() && !negotiatesVersions(filter)) {
+            return next.send(request);
+        }
+        return attempt(() -> filter.filter(request, new StepContext(this, request), next));
+    }
+
+    /** Returns whether a filter needs a client's first ApiVersions request, and runs no code of the user's for it. */
+    private static boolean negotiatesVersions(Filter filter) {
+        return filter instanceof ServedApi || filter instanceof SaslTermination || filter instanceof UpstreamSasl;
     }
 
     private CompletionStage<Response> sendUpstream(Request request) {
-        CompletionStage<Response> response =
-                call.sendUpstream(request, isOwn, index > connection.filters().size());
+        boolean skipsRules = index > connection.filters().size() || request.isStepWithUnrelatedKey();
+        CompletionStage<Response> response = call.sendUpstream(request, isOwn, skipsRules);
         return request.apiKey() == ApiKeys.API_VERSIONS
                 ? response.thenApply(offer -> restrict(request, offer))
                 : response;

@@ -41,18 +41,20 @@ public final class Request {
     private final RequestHeader header;
     private final FrameParts frame;
     private final boolean expectsResponse;
+    private final boolean isAuthenticating;
 
-    Request(Codecs codecs, RequestHeader header, FrameParts frame, boolean expectsResponse) {
+    Request(Codecs codecs, RequestHeader header, FrameParts frame, boolean expectsResponse, boolean isAuthenticating) {
         this.codecs = codecs;
         this.id = new RequestId(header.requestApiKey(), header.requestApiVersion(), header.correlationId());
         this.header = header;
         this.frame = frame;
         this.expectsResponse = expectsResponse;
+        this.isAuthenticating = isAuthenticating;
     }
 
     static Request encode(Codecs codecs, RequestHeader header, Object body) {
         FrameParts frame = new FrameParts(codecs.frames().gatherRequest(header, body));
-        return new Request(codecs, header, frame, exchange(frame.head()).expectsResponse());
+        return new Request(codecs, header, frame, exchange(frame.head()).expectsResponse(), false);
     }
 
     /** Reads the start of a frame, without reference to the connection's other frames. */
@@ -133,7 +135,8 @@ public final class Request {
      * @throws KafkaCodecException if the version cannot carry the record's values
      */
     public Request withBody(Object body) {
-        return encode(codecs, header, body);
+        Request changed = encode(codecs, header, body);
+        return isAuthenticating ? changed.asAuthenticating() : changed;
     }
 
     /**
@@ -186,8 +189,22 @@ public final class Request {
         return apiKey() == key && !isCustom();
     }
 
+    /** Returns whether this request belongs to the authentication of a client, which may have no session. */
+    boolean isAuthenticating() {
+        return isAuthenticating;
+    }
+
+    Request asAuthenticating() {
+        return new Request(codecs, header, frame, expectsResponse, true);
+    }
+
+    /** Returns whether this step of authentication has the key of a custom API, whose filters and rules must not get it. */
+    boolean isStepWithUnrelatedKey() {
+        return isAuthenticating && codecs.guards().hasUnrelatedConnectionApi(apiKey());
+    }
+
     Request withFrame(FrameParts changed) {
-        return new Request(codecs, header, changed, expectsResponse);
+        return new Request(codecs, header, changed, expectsResponse, isAuthenticating);
     }
 
     ByteBuffer frame() {
@@ -271,7 +288,7 @@ public final class Request {
 
     /** Returns this request as decoded with other codecs. */
     Request with(Codecs other) {
-        return new Request(other, header, frame, expectsResponse);
+        return new Request(other, header, frame, expectsResponse, isAuthenticating);
     }
 
     Codecs codecs() {

@@ -92,7 +92,7 @@ final class SaslTermination implements Filter {
         if (request.apiKey() != ApiKeys.API_VERSIONS) {
             return next.send(request);
         }
-        return sendApiVersions(request, next);
+        return sendApiVersions(authenticator.isAuthenticating(step) ? request.asAuthenticating() : request, next);
     }
 
     private CompletionStage<Response> delayIfFailed(Response response) {

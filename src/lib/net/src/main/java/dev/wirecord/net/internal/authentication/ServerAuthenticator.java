@@ -10,6 +10,7 @@ import dev.wirecord.kafka.SaslAuthenticateResponseBuilder;
 import dev.wirecord.kafka.SaslHandshakeRequest;
 import dev.wirecord.kafka.SaslHandshakeResponse;
 import dev.wirecord.kafka.SaslHandshakeResponseBuilder;
+import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.lang.System.Logger;
@@ -119,6 +120,22 @@ public final class ServerAuthenticator {
     /** Returns whether {@link #admit} would accept an ApiVersions request. */
     public boolean admitsApiVersions() {
         return state == State.API_VERSIONS_OR_HANDSHAKE || (state == State.COMPLETE && !lifetime.isExpired());
+    }
+
+    /**
+     * Returns whether an {@linkplain #admit admitted} request belongs to authentication, so that no handler of a custom API
+     * with the same key may get it. That is never so without SASL.
+     */
+    public boolean isAuthenticating(Step request) {
+        RequestId id = request.id();
+        if (!CONNECTION_APIS.contains(id.apiKey())) {
+            return false;
+        }
+        // After authentication, a custom API with the key of SaslHandshake can use the versions that Kafka lacks.
+        return isPending()
+                || lifetime.isExpired()
+                || (isStep(request)
+                        && Catalog.REGISTRY.request(id.apiKey()).versions().contains(id.apiVersion()));
     }
 
     public boolean awaitsRawToken() {

@@ -28,6 +28,7 @@ public final class PipelineRequest {
     private volatile @Nullable Outcome failure;
     private volatile Runnable onFinish = () -> {};
     private volatile boolean isLast;
+    private volatile boolean isAuthenticating;
     private volatile boolean isCompletedAndOpen;
     private volatile boolean isServedConcurrently;
     private volatile boolean needsWholeResponse;
@@ -110,6 +111,16 @@ public final class PipelineRequest {
         if (origin != null) {
             origin.markLast();
         }
+    }
+
+    /** Notes that the request belongs to the authentication of a client, which may have no session. */
+    public void markAuthenticating() {
+        isAuthenticating = true;
+    }
+
+    /** Returns whether the client's request belongs to its authentication. */
+    public boolean isAuthenticating() {
+        return origin == null ? isAuthenticating : origin.isAuthenticating();
     }
 
     void markCompletedAndOpen() {

@@ -9,6 +9,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.KafkaLayouts;
+import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.fetch.SessionErrors;
 import dev.wirecord.schema.MessageType;
 import java.util.ArrayList;
@@ -68,6 +69,11 @@ public final class GuardSchemas {
     /** Returns whether the records for a key have Kafka's message name or Kafka's layout. */
     public boolean isKafkaApi(int apiKey) {
         return hasKafkaName(apiKey) || hasKafkaLayout(apiKey);
+    }
+
+    /** Returns whether a key is that of ApiVersions or a SASL request, but the registry has another API for it. */
+    public boolean hasUnrelatedConnectionApi(int apiKey) {
+        return ServerAuthenticator.CONNECTION_APIS.contains(apiKey) && !isKafkaApi(apiKey);
     }
 
     private boolean hasKafkaName(int apiKey) {

@@ -73,8 +73,9 @@ public final class SessionEvidence {
         }
     }
 
-    private boolean isConnectionApi(int apiKey) {
-        return ServerAuthenticator.CONNECTION_APIS.contains(apiKey) && !Catalog.isCustom(registry, apiKey);
+    /** Goes by the key alone, because a broker responds to these without a session whatever the registry calls them. */
+    private static boolean isConnectionApi(int apiKey) {
+        return ServerAuthenticator.CONNECTION_APIS.contains(apiKey);
     }
 
     /** Observes a response. The suppliers of the frames are called only while there is something to learn. */
