@@ -25,6 +25,10 @@ public final class VersionLimits {
     private static final Versions API_VERSIONS =
             Catalog.REGISTRY.codec(ApiVersionsRequest.class).versions();
 
+    /** The first version of each API that transaction.version 2 requires, by API key. */
+    private static final Map<Integer, Integer> FIRST_WITH_TRANSACTIONS_V2 =
+            Map.of(ApiKeys.PRODUCE, 12, ApiKeys.TXN_OFFSET_COMMIT, 5);
+
     private VersionLimits() {}
 
     /**
@@ -86,11 +90,11 @@ public final class VersionLimits {
 
     /** Restricts an offer to the APIs and versions of a registry. */
     public static ApiVersionsResponse restrict(ApiVersionsResponse offer, CodecRegistry registry) {
-        return ApiVersionsResponseBuilder.from(offer)
-                .apiKeys(offer.apiKeys().stream()
+        return withApis(
+                offer,
+                offer.apiKeys().stream()
                         .flatMap(api -> restrict(api, registry).stream())
-                        .toList())
-                .build();
+                        .toList());
     }
 
     private static Optional<ApiVersion> restrict(ApiVersion api, CodecRegistry registry) {
@@ -122,7 +126,27 @@ public final class VersionLimits {
                     .build());
         }
         apis.sort(Comparator.comparing(ApiVersion::apiKey));
-        return ApiVersionsResponseBuilder.from(offer).apiKeys(apis).build();
+        return withApis(offer, apis);
+    }
+
+    /**
+     * Returns an offer with other APIs, and with a {@code transaction.version} that they support. At level 2, a producer
+     * no longer adds partitions and offsets to its transaction itself, and only newer requests do that for it (KIP-890).
+     */
+    public static ApiVersionsResponse withApis(ApiVersionsResponse offer, List<ApiVersion> apis) {
+        boolean lacksLevelTwo = apis.stream()
+                .anyMatch(api -> api.maxVersion() < FIRST_WITH_TRANSACTIONS_V2.getOrDefault((int) api.apiKey(), 0));
+        return ApiVersionsResponseBuilder.from(offer)
+                .apiKeys(apis)
+                .finalizedFeatures(offer.finalizedFeatures().stream()
+                        .map(feature -> lacksLevelTwo && feature.name().equals("transaction.version")
+                                ? ApiVersionsResponseBuilder.change(feature)
+                                        .minVersionLevel((short) Math.min(feature.minVersionLevel(), 1))
+                                        .maxVersionLevel((short) Math.min(feature.maxVersionLevel(), 1))
+                                        .build()
+                                : feature)
+                        .toList())
+                .build();
     }
 
     /** Returns an offer in which the APIs of a map, by key, have at most its versions. */

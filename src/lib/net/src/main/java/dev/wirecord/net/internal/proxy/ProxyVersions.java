@@ -76,11 +76,11 @@ final class ProxyVersions {
 
     /** Returns a broker's offer as clients get it. */
     ApiVersionsResponse narrow(ApiVersionsResponse offer, Set<Integer> apisWithRules) {
-        ApiVersionsResponse narrowed = ApiVersionsResponseBuilder.from(offer)
-                .apiKeys(offer.apiKeys().stream()
+        ApiVersionsResponse narrowed = VersionLimits.withApis(
+                offer,
+                offer.apiKeys().stream()
                         .flatMap(api -> narrow(api, apisWithRules).stream())
-                        .toList())
-                .build();
+                        .toList());
         return release.isDefault() ? narrowed : capFeatures(narrowed);
     }
 

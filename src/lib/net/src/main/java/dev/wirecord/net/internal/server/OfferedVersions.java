@@ -14,6 +14,7 @@ import dev.wirecord.kafka.ApiVersionsResponse_FinalizedFeatureKeyBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse_SupportedFeatureKeyBuilder;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.VersionCap;
+import dev.wirecord.net.internal.VersionLimits;
 import dev.wirecord.net.internal.authentication.ServerAuthenticator;
 import dev.wirecord.net.internal.dispatch.Dispatcher;
 import dev.wirecord.schema.Versions;
@@ -129,8 +130,7 @@ public final class OfferedVersions {
             return new ApiVersionsResponseBuilder().errorCode(error.code()).build();
         }
         List<Feature> features = fallback.features();
-        return new ApiVersionsResponseBuilder()
-                .apiKeys(apis())
+        ApiVersionsResponse offer = new ApiVersionsResponseBuilder()
                 .errorCode(error.code())
                 .finalizedFeaturesEpoch(features.isEmpty() ? -1 : 0)
                 .supportedFeatures(features.stream()
@@ -150,6 +150,7 @@ public final class OfferedVersions {
                                 .build())
                         .toList())
                 .build();
+        return VersionLimits.withApis(offer, apis());
     }
 
     private boolean isExcluded(RequestId id) {
