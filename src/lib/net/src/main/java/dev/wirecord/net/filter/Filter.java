@@ -49,9 +49,9 @@ public interface Filter {
 
     /**
      * Creates a filter that serves an API. It responds to the API's requests itself, and advertises the
-     * versions of its codecs in ApiVersions responses, in place of any that the broker has for that API key. For one of
-     * Kafka's APIs, it advertises the stable versions of Kafka 4.4, and works as {@link #serve(Class, int, int, BiFunction)}
-     * describes.
+     * versions of its codecs in ApiVersions responses, in place of any that the broker has for that API key. For a record
+     * of the catalog, it advertises the stable versions of Kafka 4.4, and works as {@link #serve(Class, int, int, BiFunction)}
+     * describes. Any other record is served as a custom API, even if it has Kafka's API key and message name.
      *
      * <pre>{@code
      * Filter.serve(QuotaRequest.class, (request, context) -> quotas.lookUp(request.topic()).thenApply(QuotaResponse::new));
@@ -95,7 +95,7 @@ public interface Filter {
      * Filter.serve(ProduceRequest.class, 3, 12, (request, context) -> log.append(request));
      * }</pre>
      *
-     * <p>Kafka's APIs, also with a fork's records, are served as on a broker:
+     * <p>A request with Kafka's API key and message name, also in your own record, is served as on a broker:
      *
      * <ul>
      *   <li>A connection's next request waits for the handler's stage, even with {@linkplain FilterChain#withConcurrentHandlers
