@@ -9,19 +9,37 @@ import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
 import java.lang.System.Logger.Level;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Warns if a guard finds fewer fields in a user's record than in Kafka's. Thread-safe. */
 final class GuardWarning {
 
     /** Static, because a program may create a chain for each connection. */
-    private static final Set<String> CHECKED = ConcurrentHashMap.newKeySet();
+    private static final ClassValue<Set<String>> CHECKED = new ClassValue<>() {
+        @Override
+        protected Set<String> computeValue(Class<?> record) {
+            return ConcurrentHashMap.newKeySet();
+        }
+    };
 
-    private GuardWarning() {}
+    /** A field that the guard misses, and the record's field for it if there is one. */
+    private record Miss(GuardedField required, Optional<OwnField> own) {}
+
+    private final Guard guard;
+    private final CompletedCodec<?> codec;
+    private final MessageCodec<?> read;
+
+    private GuardWarning(Guard guard, CompletedCodec<?> codec, MessageCodec<?> read) {
+        this.guard = guard;
+        this.codec = codec;
+        this.read = read;
+    }
 
     /**
      * Logs the warning if it applies, once for each guard and record.
@@ -29,34 +47,42 @@ final class GuardWarning {
      * @param read the codec whose schema the guard reads, which is either the completed one or the record's own
      */
     static void check(Guard guard, CompletedCodec<?> codec, MessageCodec<?> read) {
-        boolean isCompleted = read instanceof CompletedCodec;
+        GuardWarning warning = new GuardWarning(guard, codec, read);
         // With the message name, because the codecs of the command's schema files all have one record class.
-        if (!CHECKED.add(guard + " " + isCompleted + " " + codec.recordType().getName() + " " + codec.name())) {
-            return;
+        String key = guard + " " + warning.isCompleted() + " " + codec.name();
+        List<Miss> misses = CHECKED.get(codec.recordType()).add(key) ? warning.misses() : List.of();
+        if (!misses.isEmpty()) {
+            SafeLogger.of(GuardWarning.class).log(Level.WARNING, warning.text(misses));
         }
-        boolean lacksMessageName = guard == Guard.ENTITIES && !isCompleted;
-        Set<String> missed = new LinkedHashSet<>();
+    }
+
+    private boolean isCompleted() {
+        return read instanceof CompletedCodec;
+    }
+
+    private List<Miss> misses() {
+        List<Miss> misses = new ArrayList<>();
         Versions shared = codec.versions().intersect(codec.kafka().versions());
         for (int version = shared.lowest(); version <= shared.highest(); version++) {
             List<GuardedField> required = GuardedField.required(guard, codec.kafka().schema(), version);
             List<GuardedField> offered = required.isEmpty() ? List.of() : GuardedField.offered(read.schema(), version);
             for (GuardedField field : required) {
                 Optional<Match> match = codec.completion().match(field.path(), version);
-                boolean isFound = match.map(each -> isOffered(field, isCompleted ? each.completed() : each.own().schema(), offered))
-                        .orElseGet(() -> count(offered, field) >= count(required, field));
+                // Without a match, a fork may still have such a field in another place.
+                boolean isFound = match.isPresent()
+                        ? isOffered(field, match.get(), offered)
+                        : count(offered, field) >= count(required, field);
                 if (!isFound) {
-                    String path = match.map(each -> each.own().path()).orElse("Kafka's " + field.path());
-                    missed.add(lacksMessageName ? path : path + " (" + advice(field, match) + ")");
+                    misses.add(new Miss(field, match.map(Match::own)));
                 }
             }
         }
-        if (!missed.isEmpty()) {
-            SafeLogger.of(GuardWarning.class).log(Level.WARNING, text(guard, codec, missed, lacksMessageName));
-        }
+        return misses;
     }
 
-    /** Compares names and marks and not whole fields, because the completion wraps the elements of some arrays. */
-    private static boolean isOffered(GuardedField required, FieldSchema field, List<GuardedField> offered) {
+    /** Compares names, marks and types and not whole fields, because the completion wraps the elements of some arrays. */
+    private boolean isOffered(GuardedField required, Match match, List<GuardedField> offered) {
+        FieldSchema field = isCompleted() ? match.completed() : match.own().schema();
         return offered.stream()
                 .anyMatch(each -> each.isLike(required)
                         && each.field().name().equals(field.name())
@@ -68,35 +94,58 @@ final class GuardWarning {
         return fields.stream().filter(like::isLike).count();
     }
 
-    private static String advice(GuardedField required, Optional<Match> match) {
+    private String text(List<Miss> misses) {
+        String start =
+                "If " + codec.recordType().getName() + " is Kafka's " + codec.kafka().name() + ", " + guard.misses() + " ";
+        if (guard == Guard.ENTITIES && !isCompleted()) {
+            return start + list(misses, GuardWarning::path) + ". Write name = \""
+                    + Catalog.REGISTRY.request(codec.apiKey()).name() + "\" in the @KafkaMessage of the request.";
+        }
+        String text = start + list(misses, miss -> path(miss) + " (" + advice(miss) + ")") + ".";
+        if (guard == Guard.RENAME) {
+            text += " Until you change that, tenants share these names. Afterwards, clients no longer find the topics"
+                    + " and offsets that are stored under the unchanged names.";
+        }
+        if (misses.stream().anyMatch(miss -> isInMap(miss) || needsString(miss))) {
+            text += " The other type has the same bytes, but a wire lock rejects it: delete the record's block from"
+                    + " wire.lock, and run a clean build. See \"Correct a record of Kafka's API\" in the manual's lock.md.";
+        }
+        return text;
+    }
+
+    private static String list(List<Miss> misses, Function<Miss, String> describe) {
+        return misses.stream().map(describe).distinct().collect(Collectors.joining(", "));
+    }
+
+    private static String path(Miss miss) {
+        return miss.own().map(OwnField::path).orElse("Kafka's " + miss.required().path());
+    }
+
+    private static String advice(Miss miss) {
+        if (miss.own().isEmpty()) {
+            return "declare it, and the fields that contain it, with Kafka's names, types and tags";
+        }
+        GuardedField required = miss.required();
         String attribute =
                 switch (required.need()) {
                     case ENTITY_TYPE -> "@KafkaField(entityType = EntityType." + required.value() + ")";
                     case NAME -> "@KafkaField(name = \"" + required.field().name() + "\")";
                     case TYPE -> "the type Records";
                 };
-        if (match.isEmpty()) {
-            return "declare it, and the fields that contain it, with Kafka's names, types and tags";
-        }
-        OwnField own = match.get().own();
-        if (own.isInMap()) {
+        if (isInMap(miss)) {
             return "replace the map with a list of records, and give that field " + attribute;
         }
-        boolean needsString = Layouts.valueType(required.field()) == ScalarType.STRING
-                && Layouts.valueType(own.schema()) != ScalarType.STRING;
-        return (needsString ? "make it a String with " : "give it ") + attribute;
+        return (needsString(miss) ? "make it a String with " : "give it ") + attribute;
     }
 
-    private static String text(Guard guard, CompletedCodec<?> codec, Set<String> missed, boolean lacksMessageName) {
-        String text = "If " + codec.recordType().getName() + " is Kafka's "
-                + codec.kafka().name() + ", " + guard.misses() + " " + String.join(", ", missed) + ".";
-        if (lacksMessageName) {
-            return text + " Write name = \""
-                    + Catalog.REGISTRY.request(codec.apiKey()).name() + "\" in the @KafkaMessage of the request.";
-        }
-        return guard == Guard.RENAME
-                ? text + " Until you change that, tenants share these names. Afterwards, clients no longer find the"
-                        + " topics and offsets that are stored under the unchanged names."
-                : text;
+    private static boolean isInMap(Miss miss) {
+        return miss.own().filter(OwnField::isInMap).isPresent();
+    }
+
+    private static boolean needsString(Miss miss) {
+        return Layouts.valueType(miss.required().field()) == ScalarType.STRING
+                && miss.own()
+                        .filter(own -> Layouts.valueType(own.schema()) != ScalarType.STRING)
+                        .isPresent();
     }
 }

@@ -1,0 +1,267 @@
+package dev.wirecord.net;
+
+import static dev.wirecord.schema.ScalarType.INT16;
+import static dev.wirecord.schema.ScalarType.INT64;
+import static dev.wirecord.schema.ScalarType.STRING;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.frame.Frames;
+import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.kafka.ApiVersionsRequestBuilder;
+import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.internal.Catalog;
+import dev.wirecord.net.sasl.SaslLogin;
+import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.MessageSchema;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No handler of a custom API runs for a client without a session, whichever key the API has. */
+class ReservedKeySessionTest {
+
+    record Call(FieldValues values) implements OwnCodec.Message {}
+
+    record Result(FieldValues values) implements OwnCodec.Message {}
+
+    record OtherCall(FieldValues values) implements OwnCodec.Message {}
+
+    record OtherResult(FieldValues values) implements OwnCodec.Message {}
+
+    enum Handler {
+        SERVE,
+        WRAPPED_SERVE,
+        TYPED_FILTER,
+        GENERAL_FILTER,
+        RULE
+    }
+
+    private static final FieldValues DEFAULTS = new FieldValues(Map.of(), Collections.emptySortedMap());
+    private static final SaslUsers USERS = SaslUsers.of(Map.of("till", "secret"));
+    private static final SaslLogin LOGIN = SaslLogin.plain("till", "secret");
+
+    private final AtomicInteger calls = new AtomicInteger();
+
+    @ParameterizedTest
+    @ValueSource(ints = {17, 18, 36})
+    void serverRunsNoHandlerOfAnUnrelatedApi(int apiKey) throws Exception {
+        CodecRegistry registry = unrelated(apiKey);
+        for (Handler handler : Handler.values()) {
+            try (KafkaServer server = KafkaServer.builder()
+                    .registry(registry)
+                    .sasl(USERS)
+                    .filter(filter(handler, apiKey))
+                    .start()) {
+                addRule(handler, server);
+                callAnonymously(server.address(), registry, new Call(DEFAULTS));
+                assertEquals(0, calls.get(), handler::toString);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"17, false", "18, false", "18, true", "36, false"})
+    void proxyThatTerminatesSaslRunsNoHandlerOfAnUnrelatedApi(int apiKey, boolean logsIn) throws Exception {
+        CodecRegistry registry = unrelated(apiKey);
+        try (MockBroker kafka = logsIn ? MockBroker.builder().sasl(USERS).start() : MockBroker.start()) {
+            for (Handler handler : Handler.values()) {
+                KafkaProxyBuilder builder = KafkaProxy.builder(kafka.address())
+                        .registry(registry)
+                        .sasl(USERS)
+                        .filter(filter(handler, apiKey));
+                try (KafkaProxy proxy = (logsIn ? builder.clusterSasl(LOGIN) : builder).start()) {
+                    addRule(handler, proxy);
+                    callAnonymously(proxy.address(), registry, new Call(DEFAULTS));
+                    assertEquals(0, calls.get(), handler::toString);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SERVE, false", "WRAPPED_SERVE, false", "SERVE, true"})
+    void handlerWithTheLayoutOfSaslHandshakeNeedsASession(Handler handler, boolean passesThrough) throws Exception {
+        CodecRegistry registry = Catalog.REGISTRY.with(
+                OwnCodec.of(Call.class, "SearchRequest", 17, "0-1", FieldSchema.of("Text", STRING)),
+                OwnCodec.of(
+                        Result.class,
+                        "SearchResponse",
+                        17,
+                        "0-1",
+                        FieldSchema.of("ErrorCode", INT16),
+                        FieldSchema.array("Hits", STRING)));
+        try (MockBroker kafka = MockBroker.builder().sasl(USERS).start();
+                ScriptedBroker listener = passesThrough
+                        ? KafkaProxy.builder(kafka.address())
+                                .registry(registry)
+                                .filter(filter(handler, 17))
+                                .start()
+                        : KafkaServer.service()
+                                .registry(registry)
+                                .sasl(USERS)
+                                .filter(filter(handler, 17))
+                                .start()) {
+            callAnonymously(listener.address(), registry, new Call(DEFAULTS));
+            assertEquals(0, calls.get());
+        }
+    }
+
+    @Test
+    void authenticatedClientCallsAnApiWithTheKeyOfSaslAuthenticate() throws Exception {
+        CodecRegistry registry = unrelated(ApiKeys.SASL_AUTHENTICATE);
+        try (KafkaServer server = KafkaServer.service()
+                        .registry(registry)
+                        .sasl(USERS)
+                        .filter(filter(Handler.SERVE, ApiKeys.SASL_AUTHENTICATE))
+                        .start();
+                KafkaConnection client = KafkaConnection.to(server.address())
+                        .registry(registry)
+                        .sasl(LOGIN)
+                        .open()) {
+            client.send(new Call(DEFAULTS), Result.class).get(1, MINUTES);
+
+            assertEquals(1, calls.get());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {17, 36})
+    void listenerWithoutSaslStillServesTheApi(int apiKey) throws Exception {
+        CodecRegistry registry = unrelated(apiKey);
+        try (KafkaServer server = KafkaServer.service()
+                .registry(registry)
+                .filter(filter(Handler.SERVE, apiKey))
+                .start()) {
+            callAnonymously(server.address(), registry, new Call(DEFAULTS));
+
+            assertEquals(1, calls.get());
+        }
+    }
+
+    @Test
+    void otherHandlersAreAdvertisedBesideAnUnrelatedApiWithTheKeyOfApiVersions() throws Exception {
+        try (KafkaServer server = KafkaServer.service()
+                        .registry(withOtherApi(unrelated(ApiKeys.API_VERSIONS)))
+                        .sasl(USERS)
+                        .filter(otherHandler())
+                        .start();
+                RawClient client = new RawClient(server.address())) {
+            ApiVersionsResponse offer = client.add(0, new ApiVersionsRequestBuilder().build())
+                    .send()
+                    .read(0, ApiVersionsResponse.class);
+
+            assertTrue(offer.apiKeys().stream().anyMatch(api -> api.apiKey() == 1000), offer::toString);
+        }
+    }
+
+    @Test
+    void responseToARenamedApiVersionsProvesNoSession() throws Exception {
+        MessageSchema kafka = Catalog.REGISTRY.request(ApiKeys.API_VERSIONS).schema();
+        CodecRegistry registry = withOtherApi(Catalog.REGISTRY.with(new OwnCodec<>(
+                Call.class,
+                new MessageSchema(
+                        "MyApiVersionsRequest",
+                        kafka.type(),
+                        kafka.apiKey(),
+                        kafka.versions(),
+                        kafka.flexible(),
+                        List.of(),
+                        false,
+                        kafka.body(),
+                        ""))));
+        try (MockBroker broker = MockBroker.builder().sasl(USERS).start();
+                KafkaProxy proxy = KafkaProxy.builder(broker.address())
+                        .registry(registry)
+                        .filter(otherHandler())
+                        .start()) {
+            callAnonymously(proxy.address(), registry, new Call(DEFAULTS), new OtherCall(DEFAULTS));
+            assertEquals(0, calls.get());
+
+            try (KafkaConnection client = KafkaConnection.to(proxy.address())
+                    .registry(registry)
+                    .sasl(LOGIN)
+                    .open()) {
+                client.send(new OtherCall(DEFAULTS), OtherResult.class).get(1, MINUTES);
+            }
+            assertEquals(1, calls.get());
+        }
+    }
+
+    /** Returns an API whose request in version 1 is also a valid ApiVersions request, so that it reaches each stage. */
+    private static CodecRegistry unrelated(int apiKey) {
+        return Catalog.REGISTRY.with(
+                OwnCodec.of(Call.class, "BalanceRequest", apiKey, "0-1"),
+                OwnCodec.of(
+                        Result.class,
+                        "BalanceResponse",
+                        apiKey,
+                        "0-1",
+                        FieldSchema.of("ErrorCode", INT16),
+                        FieldSchema.of("Cents", INT64)));
+    }
+
+    private static CodecRegistry withOtherApi(CodecRegistry registry) {
+        return registry.with(
+                OwnCodec.of(OtherCall.class, "StockRequest", 1000, "0-1"),
+                OwnCodec.of(OtherResult.class, "StockResponse", 1000, "0-1", FieldSchema.of("ErrorCode", INT16)));
+    }
+
+    private Filter otherHandler() {
+        return Filter.serve(OtherCall.class, OtherResult.class, (request, context) -> {
+            calls.incrementAndGet();
+            return completedFuture(new OtherResult(DEFAULTS));
+        });
+    }
+
+    private Filter filter(Handler handler, int apiKey) {
+        return switch (handler) {
+            case SERVE -> Filter.serve(Call.class, Result.class, (request, context) -> completedFuture(handle()));
+            case WRAPPED_SERVE -> Filter.perConnection(connection -> filter(Handler.SERVE, apiKey));
+            case TYPED_FILTER ->
+                Filter.of(Call.class, Result.class, (request, context, next) -> completedFuture(handle()));
+            case GENERAL_FILTER ->
+                (request, context, next) ->
+                        request.apiKey() == apiKey ? completedFuture(request.respond(handle())) : next.send(request);
+            case RULE -> (request, context, next) -> next.send(request);
+        };
+    }
+
+    private void addRule(Handler handler, ScriptedBroker listener) {
+        if (handler == Handler.RULE) {
+            listener.on(Call.class, Result.class).answer(request -> handle());
+        }
+    }
+
+    private Result handle() {
+        calls.incrementAndGet();
+        return new Result(DEFAULTS);
+    }
+
+    /** Sends each request in version 1, and waits for its response or the end of the connection. */
+    private static void callAnonymously(String address, CodecRegistry registry, Object... requests)
+            throws IOException {
+        try (RawClient client = new RawClient(address)) {
+            for (Object request : requests) {
+                RequestHeader header =
+                        new RequestHeader(registry.codec(request.getClass()).apiKey(), 1, 1, "anonymous");
+                client.add(new Frames(registry).encodeRequest(header, request))
+                        .send()
+                        .read();
+            }
+        }
+    }
+}
