@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.kafka.AddOffsetsToTxnRequestBuilder;
 import dev.wirecord.kafka.FetchRequestBuilder;
 import dev.wirecord.kafka.FetchRequest_FetchPartitionBuilder;
 import dev.wirecord.kafka.FetchRequest_FetchTopicBuilder;
@@ -20,12 +21,15 @@ import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.kafka.ProduceRequest;
+import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.filter.EntityPolicy;
 import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.RecordMapper;
-import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.oracle.broker.SharedBroker;
+import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.Versions;
+import dev.wirecord.support.Page;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,6 +91,38 @@ class OwnRecordClientsTest {
         String recorded = Files.readString(recording, ISO_8859_1);
         assertTrue(recorded.contains("visible-key"));
         assertFalse(recorded.contains("private-value"));
+    }
+
+    @Test
+    void policyDeniesAGroupUnlessItsApiIsExempt() throws Exception {
+        EntityPolicy policy = (type, name, context) ->
+                type == EntityType.GROUP_ID ? KafkaError.GROUP_AUTHORIZATION_FAILED : KafkaError.NONE;
+        // tag::manual[]
+        Filter exempting = (request, context, next) -> request.apiKey() == ApiKeys.ADD_OFFSETS_TO_TXN
+                ? next.send(request)
+                : Filter.authorize(policy).filter(request, context, next);
+        // end::manual[]
+
+        assertEquals(KafkaError.GROUP_AUTHORIZATION_FAILED.code(), addOffsets(Filter.authorize(policy)));
+        // The broker's error, because no producer has that transactional id.
+        assertEquals(KafkaError.INVALID_PRODUCER_ID_MAPPING.code(), addOffsets(exempting));
+        Page.read("reference/upgrading.md").assertShowsExamplesOf(OwnRecordClientsTest.class);
+    }
+
+    private static short addOffsets(Filter filter) throws Exception {
+        try (MockBroker kafka = MockBroker.start();
+                KafkaProxy proxy = KafkaProxy.builder(kafka.address())
+                        .registry(RecordVariant.UNMARKED.registry(ApiKeys.ADD_OFFSETS_TO_TXN))
+                        .filter(filter)
+                        .start();
+                KafkaConnection client = KafkaConnection.to(proxy.address()).open()) {
+            return client.send(new AddOffsetsToTxnRequestBuilder()
+                            .transactionalId("t")
+                            .groupId("g")
+                            .build())
+                    .get(1, MINUTES)
+                    .errorCode();
+        }
     }
 
     @ParameterizedTest
@@ -206,8 +242,9 @@ class OwnRecordClientsTest {
 
             assertEquals(level, transactionVersion(admin));
             // Two records, each with its commit marker.
-            Await.until("the last stable offset", () -> consumer.endOffsets(List.of(partition))
-                    .equals(Map.of(partition, 4L)));
+            Await.until(
+                    "the last stable offset",
+                    () -> consumer.endOffsets(List.of(partition)).equals(Map.of(partition, 4L)));
             assertEquals(2, consumer.committed(Set.of(partition)).get(partition).offset());
         }
     }

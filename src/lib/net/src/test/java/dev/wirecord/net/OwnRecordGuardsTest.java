@@ -155,7 +155,8 @@ class OwnRecordGuardsTest {
     void rulesForTopicsFailTheSame() {
         Set<Integer> guarded = compare(rule(rule -> rule.forTopic(DENIED)));
 
-        assertTrue(guarded.containsAll(Set.of(ApiKeys.FETCH, ApiKeys.METADATA, ApiKeys.CREATE_ACLS)), guarded::toString);
+        assertTrue(
+                guarded.containsAll(Set.of(ApiKeys.FETCH, ApiKeys.METADATA, ApiKeys.CREATE_ACLS)), guarded::toString);
     }
 
     @Test
@@ -181,7 +182,8 @@ class OwnRecordGuardsTest {
                 CodecRegistry own = variant.registry(apiKey);
                 List<String> renamed = new ArrayList<>();
                 Filter renaming = (request, context, next) -> {
-                    ByteBuffer original = EXCHANGES.get(apiKey).get(renamed.size() / 2).response();
+                    ByteBuffer original =
+                            EXCHANGES.get(apiKey).get(renamed.size() / 2).response();
                     renamed.add(attempt(() -> hex(request.rename(prefix).buffers())));
                     renamed.add(attempt(() ->
                             hex(request.responseFrom(original).rename(prefix).buffers())));
@@ -301,10 +303,8 @@ class OwnRecordGuardsTest {
             if (ServerAuthenticator.CONNECTION_APIS.contains(apiKey)) {
                 return List.of();
             }
-            try (KafkaServer server = KafkaServer.builder()
-                    .registry(registry)
-                    .history(false)
-                    .start()) {
+            try (KafkaServer server =
+                    KafkaServer.builder().registry(registry).history(false).start()) {
                 AtomicReference<SeededExchange> current = new AtomicReference<>();
                 Class<?> type = registry.request(apiKey).recordType();
                 server.on(type, Object.class)
@@ -352,9 +352,10 @@ class OwnRecordGuardsTest {
     private static String entitiesOrErrors(SeededExchange exchange, ByteBuffer response) {
         String codes = ErrorCodeList.in(exchange, response);
         return codes.matches(".*=[^0].*")
-                ? codes + attempt(() -> new Entities(Catalog.REGISTRY)
-                        .list(exchange.request(), response)
-                        .toString())
+                ? codes
+                        + attempt(() -> new Entities(Catalog.REGISTRY)
+                                .list(exchange.request(), response)
+                                .toString())
                 : hex(response);
     }
 

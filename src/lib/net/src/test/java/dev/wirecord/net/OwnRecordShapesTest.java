@@ -139,7 +139,8 @@ class OwnRecordShapesTest {
 
         assertGuardsReadLike(Catalog.REGISTRY, own, ApiKeys.DESCRIBE_TRANSACTIONS);
         new GuardSchemas(own).forRename();
-        assertWarning("rename skips teams (make it a String with @KafkaField(entityType = EntityType.TRANSACTIONAL_ID))");
+        assertWarning(
+                "rename skips teams (make it a String with @KafkaField(entityType = EntityType.TRANSACTIONAL_ID))");
     }
 
     @Test
@@ -159,7 +160,8 @@ class OwnRecordShapesTest {
                 List.of("GROUP_ID g", "TOPIC_NAME t"),
                 new Entities(guards.byName())
                         .list(frame).stream()
-                                .map(entity -> entity.type() + " " + entity.name().orElseThrow())
+                                .map(entity ->
+                                        entity.type() + " " + entity.name().orElseThrow())
                                 .toList());
         assertEquals(
                 3,
@@ -174,7 +176,8 @@ class OwnRecordShapesTest {
         StructSchema node = StructSchema.of(
                 "Node", field("NodeId", INT32), field("Machine", STRING), field("Port", INT32), field("Zone", STRING));
         StructSchema topic = StructSchema.of("Topic", field("Title", STRING), field("Batch", BYTES));
-        StructSchema config = StructSchema.of("Config", field("Name", STRING), field("Text", STRING), field("Scope", INT8));
+        StructSchema config =
+                StructSchema.of("Config", field("Name", STRING), field("Text", STRING), field("Scope", INT8));
         StructSchema resource = StructSchema.of(
                 "Resource",
                 field("ResourceType", INT8),
@@ -330,10 +333,20 @@ class OwnRecordShapesTest {
             CodecRegistry own = Catalog.REGISTRY.with(new OwnCodec<>(
                     Query.class,
                     new MessageSchema(
-                            name, kafka.type(), 0, kafka.versions(), kafka.flexible(), List.of(), false, kafka.body(), "")));
+                            name,
+                            kafka.type(),
+                            0,
+                            kafka.versions(),
+                            kafka.flexible(),
+                            List.of(),
+                            false,
+                            kafka.body(),
+                            "")));
             FilterChain.of(Filter.serve(Query.class, Object.class, 3, 12, (request, context) -> completedFuture("")))
                     .withRegistry(own);
-            assertEquals(name.startsWith("My") ? 2 : 0, log.containing("out of order").size());
+            assertEquals(
+                    name.startsWith("My") ? 2 : 0,
+                    log.containing("out of order").size());
             FilterChain.of(Filter.serve(Query.class, Object.class, (request, context) -> completedFuture("")))
                     .withRegistry(own);
         }

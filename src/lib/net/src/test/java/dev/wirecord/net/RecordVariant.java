@@ -58,7 +58,8 @@ enum RecordVariant {
     CodecRegistry registry(int apiKey, Versions versions) {
         return Catalog.REGISTRY.with(
                 new OwnCodec<>(request, message(Catalog.REGISTRY.request(apiKey).schema(), versions)),
-                new OwnCodec<>(response, message(Catalog.REGISTRY.response(apiKey).schema(), versions)));
+                new OwnCodec<>(
+                        response, message(Catalog.REGISTRY.response(apiKey).schema(), versions)));
     }
 
     private MessageSchema message(MessageSchema kafka, Versions versions) {

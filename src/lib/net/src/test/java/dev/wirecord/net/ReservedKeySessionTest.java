@@ -252,8 +252,7 @@ class ReservedKeySessionTest {
     }
 
     /** Sends each request in version 1, and waits for its response or the end of the connection. */
-    private static void callAnonymously(String address, CodecRegistry registry, Object... requests)
-            throws IOException {
+    private static void callAnonymously(String address, CodecRegistry registry, Object... requests) throws IOException {
         try (RawClient client = new RawClient(address)) {
             for (Object request : requests) {
                 RequestHeader header =

@@ -51,7 +51,8 @@ final class Fetches {
 
     /** Reads a field without decoding the request; 0 if its version lacks the field. */
     private static int readInt(Request request, String field) {
-        MessagePlan plan = MessagePlan.of(request.codecs().guards().byName().request(request.apiKey()), request.apiVersion());
+        MessagePlan plan =
+                MessagePlan.of(request.codecs().guards().byName().request(request.apiKey()), request.apiVersion());
         FrameCursor body = plan.openFrame(request.frame());
         FrameCursor value = plan.body().find(body, body.position(), plan.body().field(field));
         return value == null ? 0 : value.readInt32();

@@ -106,7 +106,8 @@ public final class RecordFilter implements Filter {
     private CompletionStage<Response> fetch(
             Request request, FilterContext context, Next next, BiFunction<SelectedTopics, Response, Response> mapping) {
         return next.send(request)
-                .thenCompose(response -> SelectedTopics.resolve(response.entities(schemas(request)), topics, request, context)
+                .thenCompose(response -> SelectedTopics.resolve(
+                                response.entities(schemas(request)), topics, request, context)
                         .thenApply(selected -> selected.isEmpty() ? response : mapping.apply(selected, response)));
     }
 

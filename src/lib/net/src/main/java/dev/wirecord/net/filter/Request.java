@@ -168,7 +168,8 @@ public final class Request {
      * @throws KafkaCodecException as {@link Entities#rename(ByteBuffer, EntityMapper)} does
      */
     public Request rename(EntityMapper mapper) {
-        return withFrame(new FrameParts(entityWalker(codecs.guards().forRename()).rename(frame(), mapper)));
+        return withFrame(
+                new FrameParts(entityWalker(codecs.guards().forRename()).rename(frame(), mapper)));
     }
 
     private Entities entityWalker(CodecRegistry schemas) {

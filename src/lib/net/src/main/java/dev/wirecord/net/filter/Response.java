@@ -117,7 +117,9 @@ public final class Response {
      * @throws KafkaCodecException as {@link Entities#rename(ByteBuffer, ByteBuffer, EntityMapper)} does
      */
     public Response rename(EntityMapper mapper) {
-        return content == null ? this : rename(content.request().codecs().guards().forRename(), mapper);
+        return content == null
+                ? this
+                : rename(content.request().codecs().guards().forRename(), mapper);
     }
 
     Response rename(CodecRegistry schemas, EntityMapper mapper) {

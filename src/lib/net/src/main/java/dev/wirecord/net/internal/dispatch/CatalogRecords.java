@@ -48,8 +48,9 @@ final class CatalogRecords {
         if (!(dispatcher.responses().encode(request, response) instanceof PipelineResponse.Frame frame)) {
             return response;
         }
-        Object body =
-                request.exchange().response(Catalog.LENIENT_FRAMES, frame.bytes()).body();
+        Object body = request.exchange()
+                .response(Catalog.LENIENT_FRAMES, frame.bytes())
+                .body();
         return ResponseFactory.builtIn(request, change.apply(type.cast(body)));
     }
 }

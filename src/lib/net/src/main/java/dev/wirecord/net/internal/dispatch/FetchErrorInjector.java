@@ -133,8 +133,7 @@ final class FetchErrorInjector {
 
     /** Returns the request for the broker, with the suspended topics that no longer fail. */
     PipelineRequest resume(PipelineRequest request) {
-        if (suspended.size() == failing.size()
-                || !(fetchOf(request) instanceof ShareFetchRequest fetch)) {
+        if (suspended.size() == failing.size() || !(fetchOf(request) instanceof ShareFetchRequest fetch)) {
             return request;
         }
         Map<TopicKey, List<Integer>> recovered =

@@ -44,8 +44,8 @@ final class PartialFailure implements EntityMapper {
     /** Returns the response; empty if the request has to fail as a whole. */
     Optional<CompletionStage<PipelineResponse>> apply(PipelineRequest request, Handler next) throws IOException {
         ByteBuffer frame = request.exchange().frame();
-        PartialRejection rejection =
-                PartialRejection.of(dispatcher.guards().forEntities(), frame, this::errorOf).orElse(null);
+        PartialRejection rejection = PartialRejection.of(dispatcher.guards().forEntities(), frame, this::errorOf)
+                .orElse(null);
         if (rejection == null) {
             // A newer rule may have removed the selected elements already. The rest must not fail in their place.
             return hasMatched ? Optional.empty() : Optional.of(next.handle(request));

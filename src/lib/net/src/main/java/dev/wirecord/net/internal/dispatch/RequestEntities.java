@@ -86,9 +86,10 @@ final class RequestEntities implements RuleInput {
     private List<Entity> listed() {
         if (listed == null) {
             try {
-                listed = new Entities(guards.forEntities()).list(request.exchange().frame()).stream()
-                        .filter(entity -> !entity.isPattern())
-                        .toList();
+                listed = new Entities(guards.forEntities())
+                        .list(request.exchange().frame()).stream()
+                                .filter(entity -> !entity.isPattern())
+                                .toList();
             } catch (KafkaCodecException e) {
                 // Such as an unknown resource type, which the broker will reject.
                 listed = List.of();

@@ -89,7 +89,8 @@ public final class ResponseFactory {
         }
         try {
             return errors(request, error)
-                    .flatMap(each -> each.create(request.decodeAgain(), request.id().apiVersion(), error).stream())
+                    .flatMap(each ->
+                            each.create(request.decodeAgain(), request.id().apiVersion(), error).stream())
                     .findFirst()
                     .<PipelineResponse>map(PipelineResponse.Body::new)
                     .orElse(PipelineResponse.close());

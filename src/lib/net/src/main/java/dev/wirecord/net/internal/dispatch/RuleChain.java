@@ -75,8 +75,8 @@ public final class RuleChain implements Handler {
             dispatcher.countUndecoded(request, e);
             return terminal.handle(request);
         }
-        RequestEntities entities = new RequestEntities(
-                request, dispatcher.guards(), session, ids -> topicNames.resolve(request, ids));
+        RequestEntities entities =
+                new RequestEntities(request, dispatcher.guards(), session, ids -> topicNames.resolve(request, ids));
         RequestContext context = request.session().context(decoded.header());
         Iterator<Decision<Object, Object>> decisions;
         try {

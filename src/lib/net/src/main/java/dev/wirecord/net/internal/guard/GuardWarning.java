@@ -64,7 +64,8 @@ final class GuardWarning {
         List<Miss> misses = new ArrayList<>();
         Versions shared = codec.versions().intersect(codec.kafka().versions());
         for (int version = shared.lowest(); version <= shared.highest(); version++) {
-            List<GuardedField> required = GuardedField.required(guard, codec.kafka().schema(), version);
+            List<GuardedField> required =
+                    GuardedField.required(guard, codec.kafka().schema(), version);
             List<GuardedField> offered = required.isEmpty() ? List.of() : GuardedField.offered(read.schema(), version);
             for (GuardedField field : required) {
                 Optional<Match> match = codec.completion().match(field.path(), version);
@@ -95,8 +96,8 @@ final class GuardWarning {
     }
 
     private String text(List<Miss> misses) {
-        String start =
-                "If " + codec.recordType().getName() + " is Kafka's " + codec.kafka().name() + ", " + guard.misses() + " ";
+        String start = "If " + codec.recordType().getName() + " is Kafka's "
+                + codec.kafka().name() + ", " + guard.misses() + " ";
         if (guard == Guard.ENTITIES && !isCompleted()) {
             return start + list(misses, GuardWarning::path) + ". Write name = \""
                     + Catalog.REGISTRY.request(codec.apiKey()).name() + "\" in the @KafkaMessage of the request.";
@@ -118,7 +119,9 @@ final class GuardWarning {
     }
 
     private static String path(Miss miss) {
-        return miss.own().map(OwnField::path).orElse("Kafka's " + miss.required().path());
+        return miss.own()
+                .map(OwnField::path)
+                .orElse("Kafka's " + miss.required().path());
     }
 
     private static String advice(Miss miss) {
@@ -126,12 +129,11 @@ final class GuardWarning {
             return "declare it, and the fields that contain it, with Kafka's names, types and tags";
         }
         GuardedField required = miss.required();
-        String attribute =
-                switch (required.need()) {
-                    case ENTITY_TYPE -> "@KafkaField(entityType = EntityType." + required.value() + ")";
-                    case NAME -> "@KafkaField(name = \"" + required.field().name() + "\")";
-                    case TYPE -> "the type Records";
-                };
+        String attribute = switch (required.need()) {
+            case ENTITY_TYPE -> "@KafkaField(entityType = EntityType." + required.value() + ")";
+            case NAME -> "@KafkaField(name = \"" + required.field().name() + "\")";
+            case TYPE -> "the type Records";
+        };
         if (isInMap(miss)) {
             return "replace the map with a list of records, and give that field " + attribute;
         }

@@ -36,7 +36,8 @@ final class SchemaCompletion {
 
     SchemaCompletion(MessageSchema own, MessageSchema kafka) {
         this.flexible = own.flexible();
-        this.comparable = own.versions().intersect(Versions.range(0, kafka.versions().highest()));
+        this.comparable =
+                own.versions().intersect(Versions.range(0, kafka.versions().highest()));
         // A draft that Kafka has replaced was never released, so Kafka's schema does not describe it.
         boolean isReplacedDraft = own.latestVersionUnstable() && !own.versions().intersects(kafka.versions());
         this.body = isReplacedDraft

@@ -88,7 +88,8 @@ public final class ServerConnection implements Handler {
 
     /** Returns whether a step of authentication has the key of a custom API, whose rules must not get it. */
     private boolean isStepWithUnrelatedKey(PipelineRequest request) {
-        return request.isAuthenticating() && guards.hasUnrelatedConnectionApi(request.id().apiKey());
+        return request.isAuthenticating()
+                && guards.hasUnrelatedConnectionApi(request.id().apiKey());
     }
 
     /** Returns whether a gateway checks a client's session with Metadata, although this server has no such API. */
