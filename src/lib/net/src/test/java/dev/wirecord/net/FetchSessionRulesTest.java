@@ -2,9 +2,12 @@ package dev.wirecord.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.ShareFetchRequest;
+import dev.wirecord.net.RecordVariant.UnmarkedRequest;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.oracle.broker.SharedBroker;
 import java.time.Duration;
@@ -30,6 +33,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,8 +100,31 @@ class FetchSessionRulesTest {
         }
     }
 
+    @Test
+    void shareSessionIsTrackedWithOwnRecords() throws Exception {
+        CodecRegistry own = RecordVariant.UNMARKED.registry(ApiKeys.SHARE_FETCH);
+        try (ScriptedBroker broker = prepare(MockBroker.builder().registry(own).start(), "rule-own");
+                KafkaShareConsumer<String, String> consumer = new KafkaShareConsumer<>(
+                        Map.of("bootstrap.servers", broker.address(), "fetch.max.wait.ms", 20, "group.id", "rule-own"),
+                        TEXT,
+                        TEXT)) {
+            consumer.subscribe(List.of("rule-own-a", "rule-own-b"));
+
+            failOneTopic(
+                    broker,
+                    "rule-own",
+                    UnmarkedRequest.class,
+                    () -> consumer.poll(POLL),
+                    () -> broker.exchanges().of(UnmarkedRequest.class, Object.class).stream()
+                            .anyMatch(fetch -> List.of().equals(fetch.request().values().get("Topics"))));
+        }
+    }
+
     private static ScriptedBroker start(boolean isReal, String name) throws Exception {
-        ScriptedBroker broker = isReal ? KafkaProxy.to(SharedBroker.get().bootstrapServers()) : MockBroker.start();
+        return prepare(isReal ? KafkaProxy.to(SharedBroker.get().bootstrapServers()) : MockBroker.start(), name);
+    }
+
+    private static ScriptedBroker prepare(ScriptedBroker broker, String name) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()))) {
             admin.createTopics(
                             List.of(new NewTopic(name + "-a", 1, (short) 1), new NewTopic(name + "-b", 1, (short) 1)))

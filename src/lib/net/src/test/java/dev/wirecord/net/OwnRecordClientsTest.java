@@ -34,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -245,17 +246,13 @@ class OwnRecordClientsTest {
             Await.until(
                     "the last stable offset",
                     () -> consumer.endOffsets(List.of(partition)).equals(Map.of(partition, 4L)));
-            assertEquals(2, consumer.committed(Set.of(partition)).get(partition).offset());
+            assertEquals(Map.of(partition, new OffsetAndMetadata(2)), consumer.committed(Set.of(partition)));
         }
     }
 
     private static int transactionVersion(Admin admin) throws Exception {
-        return admin.describeFeatures()
-                .featureMetadata()
-                .get(1, MINUTES)
-                .finalizedFeatures()
-                .get("transaction.version")
-                .maxVersionLevel();
+        var features = admin.describeFeatures().featureMetadata().get(1, MINUTES).finalizedFeatures();
+        return Objects.requireNonNull(features.get("transaction.version")).maxVersionLevel();
     }
 
     private static KafkaProducer<String, String> producer(Map<String, Object> configs) {

@@ -2,6 +2,7 @@ package dev.wirecord.net;
 
 import static dev.wirecord.net.SeededExchange.DENIED;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -183,13 +184,13 @@ class OwnRecordGuardsTest {
                 List<String> renamed = new ArrayList<>();
                 Filter renaming = (request, context, next) -> {
                     ByteBuffer original =
-                            EXCHANGES.get(apiKey).get(renamed.size() / 2).response();
+                            exchangesOf(apiKey).get(renamed.size() / 2).response();
                     renamed.add(attempt(() -> hex(request.rename(prefix).buffers())));
                     renamed.add(attempt(() ->
                             hex(request.responseFrom(original).rename(prefix).buffers())));
                     return next.send(request);
                 };
-                var unused = chain(renaming, (exchange, frame) -> "").apply(own, EXCHANGES.get(apiKey));
+                var unused = chain(renaming, (exchange, frame) -> "").apply(own, exchangesOf(apiKey));
 
                 assertEquals(renameDirectly(own, apiKey, prefix), renamed);
                 List<String> expected = renameDirectly(Catalog.REGISTRY, apiKey, prefix);
@@ -206,10 +207,14 @@ class OwnRecordGuardsTest {
         assertTrue(differing > 0);
     }
 
+    private static List<SeededExchange> exchangesOf(int apiKey) {
+        return requireNonNull(EXCHANGES.get(apiKey));
+    }
+
     private static List<String> renameDirectly(CodecRegistry registry, int apiKey, EntityMapper mapper) {
         Entities entities = new Entities(registry);
         List<String> renamed = new ArrayList<>();
-        for (SeededExchange exchange : EXCHANGES.get(apiKey)) {
+        for (SeededExchange exchange : exchangesOf(apiKey)) {
             renamed.add(attempt(() -> hex(entities.rename(exchange.request(), mapper))));
             renamed.add(attempt(() -> hex(entities.rename(exchange.request(), exchange.response(), mapper))));
         }
@@ -308,12 +313,12 @@ class OwnRecordGuardsTest {
                 AtomicReference<SeededExchange> current = new AtomicReference<>();
                 Class<?> type = registry.request(apiKey).recordType();
                 server.on(type, Object.class)
-                        .answer(request -> new Frames(registry)
-                                .decodeResponse(
-                                        current.get().response(),
-                                        apiKey,
-                                        current.get().id().apiVersion())
-                                .body());
+                        .answer(request -> {
+                    SeededExchange exchange = requireNonNull(current.get());
+                    return new Frames(registry)
+                            .decodeResponse(exchange.response(), apiKey, exchange.id().apiVersion())
+                            .body();
+                });
                 selector.apply(server.on(type, Object.class)).fail(ERROR);
                 return send(server, exchanges, current);
             } catch (IOException e) {
