@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.palantir.javapoet.ClassName;
 import dev.wirecord.processor.model.Hashes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Set;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -40,11 +43,18 @@ public final class SourceHash {
 
     /** Returns whether the output has a class that was compiled from this source. Call it before the source is written. */
     public boolean isCompiled(ProcessingEnvironment environment, ClassOutput output, ClassName type) {
-        if (output.classFile(type.reflectionName()).isEmpty()) {
+        Path classFile = output.classFile(type.reflectionName()).orElse(null);
+        if (classFile == null) {
+            return false;
+        }
+        String bytes;
+        try {
+            // Not through the Filer, which compares each requested file with every file that it has created.
+            bytes = Files.readString(classFile, ISO_8859_1);
+        } catch (IOException e) {
             return false;
         }
         String path = type.canonicalName().replace('.', '/');
-        String bytes = ClassOutput.read(environment, StandardLocation.CLASS_OUTPUT, path + ".class");
         // Earlier releases wrote no constant, so only their source can be compared.
         return bytes.contains(CONSTANT)
                 ? bytes.contains(new String(HexFormat.of().parseHex(hash), ISO_8859_1))

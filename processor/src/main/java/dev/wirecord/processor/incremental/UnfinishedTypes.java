@@ -65,6 +65,9 @@ public final class UnfinishedTypes {
 
     private final @Nullable JavacOutcome outcome;
 
+    /** The directory of the generated sources, or null if it is not needed or they are not written to files. */
+    private final @Nullable File sourceOutput;
+
     /** Reads the types of earlier compilations, and starts to track the current one. */
     public UnfinishedTypes(ProcessingEnvironment environment, CompiledTypes compiled, ClassOutput output) {
         this.environment = environment;
@@ -73,6 +76,7 @@ public final class UnfinishedTypes {
         earlier = read(environment, output);
         listed = new HashSet<>(earlier);
         Path file = file(environment, output);
+        sourceOutput = file == null ? null : findSourceOutput(environment);
         if (file == null) {
             outcome = null;
             return;
@@ -203,17 +207,21 @@ public final class UnfinishedTypes {
     }
 
     private boolean isGenerated(String topLevel) {
-        String source = topLevel.replace('.', '/') + ".java";
+        return sourceOutput != null && new File(sourceOutput, topLevel.replace('.', '/') + ".java").exists();
+    }
+
+    // Called only once, because javac's Filer compares each requested file with every file that it has created.
+    private static @Nullable File findSourceOutput(ProcessingEnvironment environment) {
         try {
             // Finds the directory through another name, because the Filer rejects a file that it has created.
             File sibling = new File(environment
                     .getFiler()
                     .getResource(StandardLocation.SOURCE_OUTPUT, "", FILE)
                     .toUri());
-            return new File(sibling.getParentFile(), source).exists();
+            return sibling.getParentFile();
         } catch (IOException | IllegalArgumentException e) {
             // Generated sources are not written to files.
-            return false;
+            return null;
         }
     }
 
