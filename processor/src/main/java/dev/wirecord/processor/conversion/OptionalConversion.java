@@ -7,10 +7,6 @@ import com.palantir.javapoet.TypeName;
 import dev.wirecord.schema.FieldSchema;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * {@code Optional}, {@code OptionalInt}, {@code OptionalLong} or {@code OptionalDouble}, or a {@code nullable} component
@@ -24,8 +20,12 @@ public sealed interface OptionalConversion extends Conversion
 
     @Override
     default boolean isNullWhenEmpty() {
-        return Stream.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class)
-                .noneMatch(type -> ClassName.get(type).equals(rawType()));
+        // By name, because a new ClassName for each comparison slows down the compilation.
+        return switch (rawType().toString()) {
+            case "java.util.Optional", "java.util.OptionalInt", "java.util.OptionalLong", "java.util.OptionalDouble" ->
+                false;
+            default -> true;
+        };
     }
 
     /** Emits the condition that a value is empty. */
