@@ -10,13 +10,13 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +85,7 @@ record DeclaredType(Type type, Class<?> owner) {
             return resolve(wildcard.getUpperBounds()[0]);
         }
         if (unresolved instanceof TypeVariable<?> variable) {
-            for (Class<?> each : hierarchy(owner).toList()) {
+            for (Class<?> each : hierarchy(owner)) {
                 if (each.getGenericSuperclass() instanceof ParameterizedType parent
                         && parent.getRawType().equals(variable.getGenericDeclaration())) {
                     int index =
@@ -103,14 +103,25 @@ record DeclaredType(Type type, Class<?> owner) {
     }
 
     /** Returns the instance fields, including inherited and transient ones. */
-    static Stream<Field> fields(Class<?> type) {
-        return hierarchy(type)
-                .flatMap(each -> Stream.of(each.getDeclaredFields()))
-                .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic());
+    static List<Field> fields(Class<?> type) {
+        // Without streams, because loading their classes would delay a serde's first value.
+        List<Field> fields = new ArrayList<>();
+        for (Class<?> each : hierarchy(type)) {
+            for (Field field : each.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
+                    fields.add(field);
+                }
+            }
+        }
+        return fields;
     }
 
-    private static Stream<Class<?>> hierarchy(Class<?> type) {
-        return Stream.<Class<?>>iterate(type, each -> each != null && each != Object.class, Class::getSuperclass);
+    private static List<Class<?>> hierarchy(Class<?> type) {
+        List<Class<?>> classes = new ArrayList<>();
+        for (Class<?> each = type; each != null && each != Object.class; each = each.getSuperclass()) {
+            classes.add(each);
+        }
+        return classes;
     }
 
     private static Map<String, Property> properties(Class<?> type) {

@@ -69,7 +69,7 @@ final class FieldTree {
 
     private Map<String, Object> fields(Object value) {
         Map<String, Object> fields = new HashMap<>();
-        for (Field field : DeclaredType.fields(value.getClass()).toList()) {
+        for (Field field : DeclaredType.fields(value.getClass())) {
             if (!Modifier.isTransient(field.getModifiers()) && isOpen(field.getDeclaringClass())) {
                 try {
                     field.setAccessible(true);

@@ -9,23 +9,33 @@ import dev.wirecord.schema.StructSchema;
 import dev.wirecord.type.TaggedFields;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Finds the classes that an event stores as structs, by reflection along its schema. */
+/** Finds the classes that an event or message stores as structs, by reflection along its schema. */
 final class StoredClasses {
 
-    private final Map<Class<?>, Set<String>> found = new LinkedHashMap<>();
+    /**
+     * A class as it is at run time, compared with the codec.
+     *
+     * @param unstoredFields the names of its fields that the codec lacks
+     * @param isReordered whether it is a record whose constructor gets the codec's values in the wrong order
+     */
+    record StoredClass(Class<?> type, Set<String> unstoredFields, boolean isReordered) {}
+
+    private final List<StoredClass> found = new ArrayList<>();
     private final Set<Class<?>> visited = new HashSet<>();
 
     private StoredClasses() {}
 
-    /** Returns each class with the names of the fields that it has at run time and the codec lacks. */
-    static Map<Class<?>, Set<String>> of(MessageCodec<?> codec) {
+    /** Returns the codec's own class and the classes nested in it. */
+    static List<StoredClass> of(MessageCodec<?> codec) {
         StoredClasses classes = new StoredClasses();
         classes.check(codec.recordType(), codec.schema().body());
         return classes.found;
@@ -37,9 +47,12 @@ final class StoredClasses {
             return;
         }
         Map<String, Field> unstored = new TreeMap<>();
-        DeclaredType.fields(type)
-                .filter(field -> !Modifier.isTransient(field.getModifiers()) && field.getType() != TaggedFields.class)
-                .forEach(field -> unstored.putIfAbsent(field.getName(), field));
+        for (Field field : DeclaredType.fields(type)) {
+            if (!Modifier.isTransient(field.getModifiers()) && field.getType() != TaggedFields.class) {
+                unstored.putIfAbsent(field.getName(), field);
+            }
+        }
+        List<Field> inSchemaOrder = new ArrayList<>();
         for (FieldSchema stored : struct.fields()) {
             if (!SourceFacts.of(stored).isRetired()) {
                 Field field = unstored.remove(FieldNames.javaName(stored));
@@ -47,10 +60,32 @@ final class StoredClasses {
                     // The struct describes another class, to which an adapter converts this one.
                     return;
                 }
+                inSchemaOrder.add(field);
                 checkValue(new DeclaredType(field.getGenericType(), type), stored);
             }
         }
-        found.put(type, unstored.keySet());
+        // With another component, the codec cannot be calling the canonical constructor.
+        boolean isReordered = type.isRecord() && unstored.isEmpty() && isReordered(type, inSchemaOrder);
+        found.add(new StoredClass(type, unstored.keySet(), isReordered));
+    }
+
+    /**
+     * Returns whether the canonical constructor has the types of the arguments, but other names. The codec passes the
+     * arguments in the order of the schema. If the types differ too, it calls another constructor or fails to link.
+     */
+    private static boolean isReordered(Class<?> record, List<Field> arguments) {
+        boolean isReordered = false;
+        int index = 0;
+        for (RecordComponent component : record.getRecordComponents()) {
+            if (component.getType() != TaggedFields.class) {
+                Field argument = arguments.get(index++);
+                if (argument.getType() != component.getType()) {
+                    return false;
+                }
+                isReordered |= !argument.getName().equals(component.getName());
+            }
+        }
+        return isReordered;
     }
 
     private void checkValue(DeclaredType type, FieldSchema field) {
@@ -71,6 +106,10 @@ final class StoredClasses {
 
     // The processor separates equal names with a prefix and a number.
     private static boolean isNamedAfter(StructSchema struct, Class<?> type) {
+        // The usual case needs no pattern, whose classes would delay a serde's first value.
+        if (struct.name().equals(type.getSimpleName())) {
+            return true;
+        }
         Class<?> outer = type.getEnclosingClass();
         String prefix = outer == null ? type.getPackageName().replaceAll(".*\\.|_", "") : outer.getSimpleName();
         return struct.name()

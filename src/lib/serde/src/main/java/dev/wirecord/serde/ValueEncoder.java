@@ -33,7 +33,7 @@ final class ValueEncoder<T> {
 
     private ValueEncoder(
             MessageCodec<T> codec, String versions, int fixedVersion, @Nullable ToIntFunction<T> versionChoice) {
-        UnstoredFields.warn(codec);
+        CodecWarnings.warnIfStale(codec);
         this.codec = codec;
         this.typeName = TypeHeader.nameOf(codec);
         this.isByName = Events.isByName(codec.schema());
@@ -122,7 +122,7 @@ final class ValueEncoder<T> {
     byte[] encode(T value) {
         if (isUncheckedCopy) {
             isUncheckedCopy = false;
-            UnstoredFields.warnIfCopyDropsFields(codec);
+            CodecWarnings.warnIfCopyDropsFields(codec);
         }
         int version = versionChoice == null ? fixedVersion : versionChoice.applyAsInt(value);
         try {
