@@ -151,19 +151,19 @@ public final class Conversions {
         String text = value.toString();
         // resolve and relativize can return such a URI, for example the relative path "a:b".
         if (!toUri(text).equals(value)) {
-            throw new IllegalArgumentException("URI must equal the result of parsing its text, but " + quote(text)
-                    + " is parsed into other components");
+            throw new IllegalArgumentException("URI must equal the result of parsing its text, but that text is parsed"
+                    + " into other components, as the relative path \"a:b\" is");
         }
         return text;
     }
 
-    /** Parses a URI. */
-    @SuppressWarnings("UnusedException") // its message has the whole input, unescaped
+    /** Parses a URI. The error omits the text, which can contain a password or a token. */
+    @SuppressWarnings("UnusedException") // its message has the whole input
     public static URI toUri(String text) {
         try {
             return new URI(text);
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("invalid URI " + quote(text) + ": " + e.getReason());
+            throw new IllegalArgumentException("invalid URI: " + e.getReason() + " at index " + e.getIndex());
         }
     }
 

@@ -4,7 +4,9 @@ import static dev.wirecord.types.Codecs.assertBytes;
 import static dev.wirecord.types.Codecs.codec;
 import static dev.wirecord.types.Codecs.invalid;
 import static dev.wirecord.types.Codecs.malformed;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,8 +15,11 @@ import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.logical.LogicalType;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -49,21 +54,33 @@ class UriTest {
     }
 
     @Test
-    void invalidTextIsQuotedWithoutControlCharacters() {
-        MalformedMessageException error = malformed(Link.class, 0, "0000 00000001 0003 611b62");
+    void theErrorForInvalidTextOmitsItsPassword() {
+        String text = "db://app:secret@host/a b";
+        String hex = HexFormat.of().formatHex(text.getBytes(UTF_8));
+
+        MalformedMessageException error = malformed(Link.class, 0, "0000 00000001 0018" + hex);
+
         assertEquals("mirrors[0]", error.fieldPath().orElseThrow());
-        assertEquals(
-                "invalid URI \"a?b\": "
-                        + assertThrows(URISyntaxException.class, () -> new URI("a b"))
-                                .getReason(),
-                error.getCause().getMessage());
+        String reason =
+                assertThrows(URISyntaxException.class, () -> new URI(text)).getReason();
+        assertEquals("invalid URI: " + reason + " at index 22", error.getCause().getMessage());
+        assertOmitsSecret(error);
     }
 
     @Test
     void rejectsAUriThatWouldDecodeAsAnother() {
-        URI relative = URI.create("/dir/").relativize(URI.create("/dir/a:b"));
+        URI relative = URI.create("/dir/").relativize(URI.create("/dir/a:b?token=secret"));
         assertEquals("a:b", relative.getPath());
-        assertEquals(
-                "target", invalid(new Link(relative, List.of()), 0).fieldPath().orElseThrow());
+
+        var error = invalid(new Link(relative, List.of()), 0);
+
+        assertEquals("target", error.fieldPath().orElseThrow());
+        assertOmitsSecret(error);
+    }
+
+    private static void assertOmitsSecret(Throwable error) {
+        StringWriter log = new StringWriter();
+        error.printStackTrace(new PrintWriter(log));
+        assertFalse(log.toString().contains("secret"), log::toString);
     }
 }

@@ -4,13 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.wirecord.annotation.KafkaMessage;
+import dev.wirecord.annotation.MessageType;
 import dev.wirecord.json.internal.SchemaText;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Checks that tools with only a schema write no URI that a codec would reject. */
 class UriFieldsTest {
+
+    private static final String INVALID = "db://app:secret@host/a b";
+
+    @KafkaMessage(type = MessageType.DATA, versions = "1")
+    record Visits(Map<URI, Integer> counts) {}
 
     private final SchemaJson json = SchemaJson.of(SchemaText.parse("""
             {"type": "data", "name": "Link", "validVersions": "1", "flexibleVersions": "none",
@@ -26,12 +35,26 @@ class UriFieldsTest {
     }
 
     @Test
-    void anInvalidUriIsRejected() {
+    void anInvalidUriIsRejectedWithoutItsText() {
+        assertEquals("Link v1, page: " + problem(), error(json, "{\"page\":\"" + INVALID + "\"}"));
+    }
+
+    @Test
+    void thePathOfAnErrorOmitsAUriKey() {
+        SchemaJson visits = SchemaJson.of(UriFieldsTest_VisitsCodec.INSTANCE.schema());
+
         assertEquals(
-                "Link v1, page: found the string \"a b\", expected a URI: "
-                        + assertThrows(URISyntaxException.class, () -> new URI("a b"))
-                                .getReason(),
-                assertThrows(WirecordJsonException.class, () -> json.fromJson("{\"page\":\"a b\"}", 1))
-                        .getMessage());
+                "Visits v1, counts[1]: " + problem(), error(visits, "{\"counts\":{\"a:b\":1,\"" + INVALID + "\":2}}"));
+    }
+
+    private static String problem() {
+        String reason =
+                assertThrows(URISyntaxException.class, () -> new URI(INVALID)).getReason();
+        return "found a malformed string, expected a URI: " + reason + " at index 22";
+    }
+
+    private static @Nullable String error(SchemaJson json, String document) {
+        return assertThrows(WirecordJsonException.class, () -> json.fromJson(document, 1))
+                .getMessage();
     }
 }

@@ -51,7 +51,8 @@ final class MapForm extends Form {
                 json.parser.nextToken();
                 value.encode(json);
             } catch (Mismatch e) {
-                throw e.in("[" + JsonWords.quote(name) + "]");
+                // A URI can contain a password or a token, so the path has the index of its entry.
+                throw e.in("[" + (key instanceof UriForm ? count : JsonWords.quote(name)) + "]");
             }
             entry.putEmptyTags(json.out);
             if (ends != null) {

@@ -22,7 +22,8 @@ final class UriForm extends CheckedStringForm {
         try {
             return string.encodeText(json.isStored ? new URI(text).toString() : text, json);
         } catch (URISyntaxException e) {
-            throw Mismatch.of("the string " + JsonWords.quote(text), expected() + ": " + e.getReason());
+            // Without the text, which can contain a password or a token.
+            throw Mismatch.of("a malformed string", expected() + ": " + e.getReason() + " at index " + e.getIndex());
         }
     }
 
