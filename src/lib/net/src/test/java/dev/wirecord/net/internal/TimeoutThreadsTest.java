@@ -9,11 +9,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TimeoutThreadsTest {
+
+    /** A thread that has set this cannot create another, because the constructor of a thread calls {@code childValue}. */
+    private static final InheritableThreadLocal<Boolean> THREAD_LIMIT = new InheritableThreadLocal<>() {
+        @Override
+        protected Boolean childValue(Boolean parent) {
+            throw new OutOfMemoryError("injected thread limit");
+        }
+    };
 
     private final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
 
@@ -69,6 +78,26 @@ class TimeoutThreadsTest {
             }
             return threads.stream().filter(Thread::isAlive).count() <= 64;
         });
+    }
+
+    @Test
+    void theTimerThreadRunsQueuedTasksIfThePoolCannotGrow() throws Exception {
+        block(64);
+        Executor timer = CompletableFuture.delayedExecutor(0, MILLISECONDS, Runnable::run);
+        CompletableFuture.runAsync(() -> THREAD_LIMIT.set(true), timer).get(60, SECONDS);
+        try {
+            Thread timerThread =
+                    CompletableFuture.supplyAsync(Thread::currentThread, timer).get(60, SECONDS);
+
+            // Repeated, because the pool can still have idle threads of an earlier test.
+            Await.until(
+                    "a task on the timer thread",
+                    () -> CompletableFuture.supplyAsync(Thread::currentThread, TimeoutThreads::execute)
+                            .get(60, SECONDS)
+                            .equals(timerThread));
+        } finally {
+            CompletableFuture.runAsync(THREAD_LIMIT::remove, timer).get(60, SECONDS);
+        }
     }
 
     /** Starts tasks that block until {@link #unblock}, and returns their threads. */
