@@ -124,6 +124,15 @@ class ItemErrorWarningTest {
     @KafkaMessage(type = MessageType.RESPONSE, apiKey = 1819, versions = "0", flexible = "0+")
     record PerConnectionResponse(List<Failure> lines) {}
 
+    record MessageFirst(
+            String message, @KafkaField(mapKey = true) int quantity, KafkaError error) {}
+
+    @KafkaMessage(type = MessageType.REQUEST, apiKey = 1836, versions = "0", flexible = "0+")
+    record ByPositionRequest(List<Line> lines) implements KafkaRequest<ByPositionResponse> {}
+
+    @KafkaMessage(type = MessageType.RESPONSE, apiKey = 1836, versions = "0", flexible = "0+")
+    record ByPositionResponse(List<MessageFirst> lines) {}
+
     @RegisterExtension
     final CapturedWarnings warnings = new CapturedWarnings("dev.wirecord.net.filter.ItemErrorWarning");
 
@@ -140,13 +149,12 @@ class ItemErrorWarningTest {
         assertEquals(
                 List.of("PayResponse v0 has error codes only in its items. After a rejection, an exception or a"
                         + " timeout, the server derives the items from the request, and they can be wrong or missing."
-                        + " Put @KafkaField(mapKey = true) on the fields that identify an item, which needs no new"
-                        + " version. Each must have the name and type of a field of the request's element, or be the"
-                        + " item's first field and have the element's type. If the items have no such fields, add an"
-                        + " untagged KafkaError field at the top level of the response, in a new version if the API is"
-                        + " released. Its maps and lists of records are then empty after a failure, which unchanged"
-                        + " client code takes for success. Clients must check that field first, and still check the"
-                        + " items."),
+                        + " Add an untagged KafkaError field at the top level of the response, in a new version if the"
+                        + " API is released. Its maps and lists of records are then empty after a failure, which"
+                        + " unchanged client code takes for success. Clients must check that field first, and still"
+                        + " check the items. To avoid a new version, put @KafkaField(mapKey = true) on the fields that"
+                        + " identify an item instead. Each must have the name and type of a field of the request's"
+                        + " element, or be the item's first field and have the element's type."),
                 warnings.messages());
     }
 
@@ -157,7 +165,7 @@ class ItemErrorWarningTest {
     <Q extends KafkaRequest<R>, R> void advisesMapKeyIfTheRequestHasOneList(Class<Q> type) {
         KafkaServer.service().filter(rejecting(type)).start().close();
 
-        assertOneWarning("missing. Put @KafkaField(mapKey = true)");
+        assertOneWarning("put @KafkaField(mapKey = true)");
     }
 
     @ParameterizedTest
@@ -165,7 +173,16 @@ class ItemErrorWarningTest {
     <Q extends KafkaRequest<R>, R> void advisesATopLevelErrorIfKeysCannotHelp(Class<Q> type) {
         KafkaServer.service().filter(rejecting(type)).start().close();
 
-        assertOneWarning("missing. Add an untagged KafkaError");
+        assertOneWarning("Add an untagged KafkaError");
+        assertTrue(warnings.messages().get(0).endsWith("still check the items."));
+    }
+
+    @Test
+    void namesAFieldThatIsMatchedByPosition() {
+        KafkaServer.service().filter(rejecting(ByPositionRequest.class)).start().close();
+
+        assertOneWarning("The field lines.message gets the first value of the request's element, by position.");
+        assertOneWarning("give the field the name that it has in the request's element");
     }
 
     @ParameterizedTest
