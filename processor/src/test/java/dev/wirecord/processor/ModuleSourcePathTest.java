@@ -31,7 +31,8 @@ class ModuleSourcePathTest {
                     }"""),
             write("shop/shop/Order.java", "package shop; @dev.wirecord.annotation.KafkaEvent record Order(int id) {}")
         };
-        Path classes = Files.createDirectory(root.resolve("classes"));
+        // javac fails if the output of several modules is behind a symbolic link, as temporary files are on macOS.
+        Path classes = Files.createDirectory(root.resolve("classes")).toRealPath();
         Workspace modules = new Workspace(classes)
                 .withOption("--module-path=" + Compilations.joined(Compilations.classPath()))
                 .withOption("--module-source-path=" + root.resolve("src"))

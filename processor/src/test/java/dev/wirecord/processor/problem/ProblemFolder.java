@@ -111,7 +111,8 @@ record ProblemFolder(Path path) {
 
     private static Path temporaryFolder() {
         try {
-            return Files.createTempDirectory("problem");
+            // javac fails if the output of several modules is behind a symbolic link, as temporary files are on macOS.
+            return Files.createTempDirectory("problem").toRealPath();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
