@@ -9,6 +9,8 @@ import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.frame.ResponseHeader;
 import dev.wirecord.oracle.HeartbeatCodec.Fault;
 import dev.wirecord.oracle.bridge.KafkaLibrary;
+import dev.wirecord.oracle.value.StructValue;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -62,6 +64,19 @@ class DifferentialTest {
         assertEquals(found.toString(), again.toString());
         assertTrue(found.toString().contains("first different byte: 0"), found::toString);
         assertTrue(found.toString().contains("HeartbeatRequest v4 (seed "), found::toString);
+    }
+
+    /** In Turkish, the lower case of the field "Index" starts with a dotless i, which Kafka's accessor does not have. */
+    @Test
+    void kafkasAccessorsAreFoundInATurkishLocale() {
+        StructValue expected = KAFKA.message(Schemas.PRODUCE_REQUEST).fresh();
+        Locale before = Locale.getDefault();
+        Locale.setDefault(Locale.forLanguageTag("tr-TR"));
+        try {
+            assertEquals(expected, KAFKA.message(Schemas.PRODUCE_REQUEST).fresh());
+        } finally {
+            Locale.setDefault(before);
+        }
     }
 
     @Test

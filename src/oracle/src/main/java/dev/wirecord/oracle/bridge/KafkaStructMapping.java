@@ -9,6 +9,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,8 +44,8 @@ final class KafkaStructMapping implements Mapping {
     private static Property property(FieldSchema field, Class<?> generated, KafkaMappings mappings) {
         String first = field.name().substring(0, 1);
         String rest = field.name().substring(1);
-        Method getter = Reflection.method(generated, first.toLowerCase() + rest, 0);
-        Method setter = Reflection.method(generated, "set" + first.toUpperCase() + rest, 1);
+        Method getter = Reflection.method(generated, first.toLowerCase(Locale.ROOT) + rest, 0);
+        Method setter = Reflection.method(generated, "set" + first.toUpperCase(Locale.ROOT) + rest, 1);
         return new Property(field.name(), getter, setter, mappings.of(field.type(), getter.getGenericReturnType()));
     }
 
