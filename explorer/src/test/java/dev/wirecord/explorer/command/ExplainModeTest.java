@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.explorer.Wirecord;
+import dev.wirecord.support.JdkCommand;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -203,12 +204,7 @@ class ExplainModeTest {
     }
 
     private Process start(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Wirecord.class.getName()));
+        List<String> command = JdkCommand.java("-cp", System.getProperty("java.class.path"), Wirecord.class.getName());
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command)
                 .redirectError(directory.resolve("errors.txt").toFile())

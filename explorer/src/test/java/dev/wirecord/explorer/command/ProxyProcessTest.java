@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.explorer.Wirecord;
+import dev.wirecord.support.JdkCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -38,9 +39,7 @@ class ProxyProcessTest {
         broker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         broker.setSoTimeout(TIMEOUT_MS);
 
-        proxy = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
+        proxy = new ProcessBuilder(JdkCommand.java(
                         "-cp",
                         System.getProperty("java.class.path"),
                         Wirecord.class.getName(),
@@ -49,7 +48,7 @@ class ProxyProcessTest {
                         "--port",
                         "0",
                         "--record",
-                        recording())
+                        recording()))
                 .redirectError(folder.resolve("err").toFile())
                 .start();
         await(() -> errors().contains("Ctrl-C ends it.\n"));

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.explorer.Wirecord;
+import dev.wirecord.support.JdkCommand;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,12 +27,7 @@ class RedirectedColorsTest {
     void onlyForcedColorsReachAFile(String arguments, String force, boolean hasColors, @TempDir Path directory)
             throws Exception {
         Path output = directory.resolve("output.txt");
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dos.name=Windows 10",
-                Wirecord.class.getName()));
+        List<String> command = JdkCommand.java("-XX:+UseSerialGC", "-Dos.name=Windows 10", Wirecord.class.getName());
         command.addAll(List.of(arguments.split(" ", -1)));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());

@@ -2,11 +2,11 @@ package dev.wirecord.explorer.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.support.JdkCommand;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
@@ -27,7 +27,6 @@ record TestKey(Path store, Path passwordFile, Path certificatePem, Path bothPem)
 
     /** Speeds up keytool and each load of the key store, whose key derivations have 10,000 iterations by default. */
     private static final List<String> FAST_KEYTOOL = List.of(
-            "-J-XX:TieredStopAtLevel=1",
             "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
             "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
             "-J-Dkeystore.pkcs12.macIterationCount=1");
@@ -38,11 +37,9 @@ record TestKey(Path store, Path passwordFile, Path certificatePem, Path bothPem)
 
     static TestKey create(Path folder, String algorithm, String subjectAltName) throws Exception {
         Path store = folder.resolve("broker.p12");
-        Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
         String options = "-genkeypair -alias broker -keyalg " + algorithm + " -dname CN=broker -ext san="
                 + subjectAltName + " -storetype PKCS12" + " -storepass " + new String(PASSWORD) + " -keystore";
-        List<String> command = new ArrayList<>(List.of(options.split(" ")));
-        command.add(0, keytool.toString());
+        List<String> command = JdkCommand.tool("keytool", options.split(" "));
         command.add(store.toString());
         command.addAll(FAST_KEYTOOL);
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

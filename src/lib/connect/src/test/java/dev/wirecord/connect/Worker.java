@@ -1,10 +1,10 @@
 package dev.wirecord.connect;
 
+import dev.wirecord.support.JdkCommand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,13 +40,11 @@ final class Worker implements AutoCloseable {
                 appender.console.name=console
                 rootLogger=WARN, file, console
                 """);
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command = JdkCommand.java(
                 "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Dlog4j2.configurationFile=log4j2.properties",
                 Worker.class.getName(),
-                "worker.properties"));
+                "worker.properties");
         for (int i = 0; i < connectors.length; i++) {
             command.add(Files.writeString(directory.resolve(i + ".properties"), connectors[i])
                     .toString());

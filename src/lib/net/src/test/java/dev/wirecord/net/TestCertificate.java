@@ -2,6 +2,7 @@ package dev.wirecord.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.support.JdkCommand;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -21,16 +22,14 @@ record TestCertificate(Path keyStore) {
 
     /** Speeds up keytool and each load of the key store, whose key derivations have 10,000 iterations by default. */
     private static final List<String> FAST_KEYTOOL = List.of(
-            "-J-XX:TieredStopAtLevel=1",
             "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
             "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
             "-J-Dkeystore.pkcs12.macIterationCount=1");
 
     static TestCertificate create(Path folder) throws Exception {
         Path keyStore = folder.resolve("broker.p12");
-        Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
-        ProcessBuilder builder = new ProcessBuilder(
-                keytool.toString(),
+        ProcessBuilder builder = new ProcessBuilder(JdkCommand.tool(
+                "keytool",
                 "-genkeypair",
                 "-alias",
                 "broker",
@@ -45,7 +44,7 @@ record TestCertificate(Path keyStore) {
                 "-keystore",
                 keyStore.toString(),
                 "-storepass",
-                PASSWORD);
+                PASSWORD));
         builder.command().addAll(FAST_KEYTOOL);
         Process process = builder.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), Charset.defaultCharset());

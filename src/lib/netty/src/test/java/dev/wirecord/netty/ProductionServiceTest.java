@@ -24,6 +24,7 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.RequestMetrics;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
+import dev.wirecord.support.JdkCommand;
 import dev.wirecord.type.LongText;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -281,15 +282,13 @@ class ProductionServiceTest extends SocketFixture {
     @Tag("slow")
     void aHeapOf256MegabytesSurvivesFiftyLargeRequestsAndAHugeOne(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("log");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Process process = new ProcessBuilder(JdkCommand.java(
                         "-Xmx256m",
                         "-XX:+UseG1GC",
                         "-XX:+ExitOnOutOfMemoryError",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        EchoProcess.class.getName())
+                        EchoProcess.class.getName()))
                 .redirectError(log.toFile())
                 .start();
         List<KafkaConnection> clients = new ArrayList<>();

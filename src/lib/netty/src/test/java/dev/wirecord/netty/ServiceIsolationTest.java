@@ -16,6 +16,7 @@ import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaServer;
 import dev.wirecord.net.KafkaServerBuilder;
 import dev.wirecord.net.filter.Filter;
+import dev.wirecord.support.JdkCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ref.Reference;
@@ -259,16 +260,14 @@ class ServiceIsolationTest extends SocketFixture {
     }
 
     private static Process start(String collector, int heapMegabytes, int cacheMegabytes, Path log) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        return new ProcessBuilder(JdkCommand.java(
                         "-Xmx" + heapMegabytes + "m",
                         "-XX:+Use" + collector + "GC",
                         "-XX:+ExitOnOutOfMemoryError",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Reports.class.getName(),
-                        String.valueOf(cacheMegabytes))
+                        String.valueOf(cacheMegabytes)))
                 .redirectError(log.toFile())
                 .start();
     }

@@ -2,6 +2,7 @@ package dev.wirecord.netty;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.support.JdkCommand;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.Socket;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -67,11 +67,8 @@ final class TestTls {
         Path directory = Files.createTempDirectory("tls");
         Path file = directory.resolve("alice.p12");
         try {
-            List<String> command = new ArrayList<>();
-            command.add(
-                    Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-            command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=alice", "-storepass", PASSWORD));
-            command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-keystore", file.toString()));
+            List<String> command = JdkCommand.tool("keytool", "-genkeypair", "-keyalg", "EC", "-dname", "CN=alice");
+            command.addAll(List.of("-storepass", PASSWORD, "-keystore", file.toString()));
             Process keytool =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             String output = new String(keytool.getInputStream().readAllBytes(), Charset.defaultCharset());

@@ -1,5 +1,6 @@
 package dev.wirecord.oracle.broker;
 
+import dev.wirecord.support.JdkCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -30,7 +30,6 @@ final class ChildJvm {
     private static final List<String> OPTIONS = List.of(
             "-Xmx512m",
             "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
             // Most of a start is class loading, and Kafka's released classes need no verification.
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote",
@@ -46,8 +45,7 @@ final class ChildJvm {
 
     /** Starts {@code mainClass}; what it prints and logs is appended to the file {@code log}. */
     static ChildJvm start(Path log, String mainClass, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        List<String> command = JdkCommand.java();
         command.addAll(OPTIONS);
         command.add(ChildJvm.class.getName());
         command.add(mainClass);
