@@ -264,7 +264,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- BenchmarksTest does not fork, and Fory needs this option on JDK 25. -->
-          <argLine>${test.jvm} --add-opens=java.base/java.lang.invoke=ALL-UNNAMED</argLine>
+          <argLine>${test.jvm} ${argLine} --add-opens=java.base/java.lang.invoke=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <!-- The smoke test measures nothing, so it need not wait for somebody who does. -->
             <jmh.ignoreLock>true</jmh.ignoreLock>
