@@ -9,20 +9,20 @@ class Input {
     record FirstRequest(int timeoutMs) {}
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0")
-    //                     ^ [ApiKeyTaken] API key 900 is already used by the request FirstRequest. Keep it on the released message, and give the new message an unused key.
+    //                     ^ [ApiKeyTaken] API key 900 is already used by the request FirstRequest. All versions of a message belong in one record, so if these are two versions, merge them and set `versions` on the fields that differ. Otherwise keep the key on the released message, and give the new message an unused key.
     record SecondRequest(int id) {}
 
     @KafkaMessage(apiKey = 900, type = MessageType.RESPONSE, versions = "0")
     record FirstResponse(int id) {}
 
     @KafkaMessage(type = MessageType.RESPONSE, versions = "0", apiKey = 900)
-    //                                                                  ^ [ApiKeyTaken] API key 900 is already used by the response FirstResponse. Keep it on the released message, and give the new message an unused key.
+    //                                                                  ^ [ApiKeyTaken] API key 900 is already used by the response FirstResponse. All versions of a message belong in one record, so if these are two versions, merge them and set `versions` on the fields that differ. Otherwise keep the key on the released message, and give the new message an unused key.
     record SecondResponse(int id) {}
 
     @KafkaMessage(apiKey = 900, type = MessageType.METADATA, versions = "0")
     record FirstRecord(int id) {}
 
     @KafkaMessage(apiKey = 900, type = MessageType.METADATA, versions = "0")
-    //                     ^ [ApiKeyTaken] API key 900 is already used by the metadata FirstRecord. Keep it on the released message, and give the new message an unused key.
+    //                     ^ [ApiKeyTaken] API key 900 is already used by the metadata FirstRecord. All versions of a message belong in one record, so if these are two versions, merge them and set `versions` on the fields that differ. Otherwise keep the key on the released message, and give the new message an unused key.
     record SecondRecord(int id) {}
 }

@@ -77,6 +77,19 @@ class KafkaSchemaTest {
             true  | 12   | %s) record MyHeartbeatResponse(long a) {}
             true  | 12   | interface Heartbeat { %s) record Response(long a) {} }
             true  | 12   | %s, name = 'HeartbeatResponse') record Pong(long a) {}
+            true  | 12   | %s) record HeartbeatResponseV0(long a) {}
+            true  | 12   | %s) record HeartbeatV0Response(long a) {}
+            true  | 12   | %s) record Heartbeat_Response_v0(long a) {}
+            true  | 12   | %s) record KafkaHeartBeatResponseBody(long a) {}
+            true  | 12   | %s) record HeartbeatResponseDataV0(long a) {}
+            true  | 12   | %s) record HeartbeatRespMessage(long a) {}
+            true  | 12   | %s) record HeartbeatsResponse(long a) {}
+            true  | 12   | interface HeartbeatResponse { %s) record V0(long a) {} }
+            true  | 18   | %s) record APIVersionResponse(long a, List<Key> b) { record Key(short a, short b, short c) {} }
+            false | 12   | %s) record HeartbeatDataResponse(long a) {}
+            false | 12   | %s) record HeartbeatResponseTime(long a) {}
+            false | 12   | %s) record NoheartbeatResponse(long a) {}
+            false | 999  | %s) record HeartbeatResponse(long a) {}
             false | 12   | %s) record StockResponse(long a) {}
             false | 13   | %s) record HeartbeatResponse(long a) {}
             false | 1012 | %s) record HeartbeatResponse(long a) {}
@@ -89,6 +102,18 @@ class KafkaSchemaTest {
         assertEquals(
                 isNoted ? List.of("KafkaFieldDiffers") : List.of(),
                 ids(compile(file(declaration.replace("%s", annotation)))));
+    }
+
+    @Test
+    void theNameThatTheErrorAdvisesIsComparedWithKafkasSchema() throws IOException {
+        String request = declaration("18 ApiVersionsRequest 2 none", "long extra", "")
+                .replace(") record ApiVersionsRequest", "%s) record APIVersionRequestV2");
+
+        String error = workspace().withOption("-proc:only").compile(file(request.replace("%s", "")));
+
+        assertEquals(List.of("name = \"ApiVersionsRequest\""), Page.matches("Write `(.*?)`", error));
+        assertEquals(
+                List.of("KafkaFieldExtra"), ids(compile(file(request.replace("%s", ", name = 'ApiVersionsRequest'")))));
     }
 
     @Test
