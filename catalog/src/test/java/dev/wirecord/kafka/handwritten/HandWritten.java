@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.regex.Pattern;
 
 /** The source file that a user would write from one of Kafka's schemas, and edit as the compiler's notes advise. */
@@ -22,10 +23,16 @@ final class HandWritten {
 
     private static final Pattern RECORD = Pattern.compile("record (\\w+)\\((.*?)\\) \\{}");
 
+    /** A field of other versions, and the position that it would have in a record. */
+    record Omitted(List<Component> record, int index, FieldSchema field) {}
+
     final MessageSchema schema;
     final Versions versions;
     final Map<String, List<Component>> records = new LinkedHashMap<>();
     Versions flexible;
+
+    /** Kafka's untagged fields without a struct that none of the message's versions has. */
+    final List<Omitted> omitted = new ArrayList<>();
 
     private final Map<Integer, List<Component>> recordsByLine = new HashMap<>();
     private final Map<Integer, Component> componentsByLine = new HashMap<>();
@@ -47,12 +54,14 @@ final class HandWritten {
         for (FieldSchema field : struct.fields()) {
             if (field.versions().intersects(versions)) {
                 components.add(component(field));
+            } else if (!field.hasTag() && field.struct() == null) {
+                omitted.add(new Omitted(components, components.size(), field));
             }
         }
         return record;
     }
 
-    private Component component(FieldSchema field) {
+    Component component(FieldSchema field) {
         String name =
                 Character.toLowerCase(field.name().charAt(0)) + field.name().substring(1);
         Component component = new Component(javaType(field.type(), /* isBoxed= */ false), name);
@@ -93,9 +102,16 @@ final class HandWritten {
         };
     }
 
-    /** Gives every component a name that is not Kafka's. */
-    void rename() {
-        records.values().forEach(components -> components.forEach(component -> component.name += "Own"));
+    /** Gives about this percentage of the components another name, which may or may not resemble Kafka's. */
+    void rename(int percent, Random random) {
+        int count = 0;
+        for (List<Component> record : records.values()) {
+            for (Component component : record) {
+                if (random.nextInt(100) < percent) {
+                    component.name = random.nextBoolean() ? component.name + "Own" : "own" + count++;
+                }
+            }
+        }
     }
 
     /** Returns the source with one component per line, and remembers the lines for {@link #follow}. */

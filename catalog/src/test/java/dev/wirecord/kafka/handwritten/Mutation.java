@@ -13,6 +13,7 @@ enum Mutation {
     UNTAGGED,
     LATER_TAG,
     TAGGED_DEFAULT,
+    LEFTOVER,
     OTHER_TYPE,
     NOT_A_LIST,
     MISSING,
@@ -33,6 +34,9 @@ enum Mutation {
 
     /** Makes the mistake at a random component, and returns false if the message has none that allows it. */
     boolean apply(HandWritten message, Random random) {
+        if (this == LEFTOVER) {
+            return addLeftover(message, random);
+        }
         List<Site> sites = new ArrayList<>();
         for (List<Component> record : message.records.values()) {
             for (int i = 0; i < record.size(); i++) {
@@ -48,6 +52,18 @@ enum Mutation {
         return !sites.isEmpty();
     }
 
+    /** Declares a field for all versions that Kafka has only in versions that the message lacks. */
+    private static boolean addLeftover(HandWritten message, Random random) {
+        if (message.omitted.isEmpty()) {
+            return false;
+        }
+        HandWritten.Omitted omitted = message.omitted.get(random.nextInt(message.omitted.size()));
+        Component component = message.component(omitted.field());
+        component.remove("versions", "nullable", "defaultValue");
+        omitted.record().add(omitted.index(), component);
+        return true;
+    }
+
     private boolean isPossible(HandWritten message, List<Component> record, int index) {
         Component component = record.get(index);
         Versions versions = component.versions().intersect(message.versions);
@@ -61,6 +77,7 @@ enum Mutation {
                         && (isTagged
                                 || tagged(message).stream()
                                         .anyMatch(each -> record.equals(message.records.get(each.type))));
+            case LEFTOVER -> false;
             case OTHER_TYPE, EXTRA -> true;
             case NOT_A_LIST -> component.type.startsWith("List<");
             case MISSING -> !isTagged;
@@ -82,6 +99,7 @@ enum Mutation {
             case OTHER_TAG -> component.attributes.put("tag", "100");
             case UNTAGGED -> component.remove("tag");
             case TAGGED_DEFAULT -> component.setText("defaultValue", 7);
+            case LEFTOVER -> throw new AssertionError("a leftover is no edit of a component");
             case OTHER_TYPE -> retype(component, otherScalar(component.type, random));
             case NOT_A_LIST -> retype(component, component.type.replaceAll("List<|>", ""));
             case MISSING -> record.remove(index);

@@ -32,6 +32,7 @@ class KafkaSchemaTest {
             12 HeartbeatResponse 1-5 4+ | int a, @(versions = '5+') long fork, KafkaError b, @(versions = '4+', tag = 0) int c |
             12 HeartbeatResponse 0-4 4+ | @(versions = '1+', defaultValue = '9') int a, short b |
             12 HeartbeatResponse 0-4 4+ | @(versions = '1-2') int a, @(versions = '3+') int b, short c |
+            20 DeleteTopicsRequest 1-3 none | List<String> topics, int timeout |
             3 MetadataRequest 4 none | Optional<Set<String>> topics, byte create |
             18 ApiVersionsResponse 0 none | short error, Map<Short, Range> keys | record Range(short min, short max) {}
             18 ApiVersionsResponse 3 3+ | short a, List<Key> b, int c, @(tag = 1, absent = '-1') OptionalLong d | record Key(short a, short b, short c) {} @KafkaRetired record Old(@(tag = 0) int e) {}
@@ -70,6 +71,33 @@ class KafkaSchemaTest {
         assertEquals(List.of(expand(advised)), Page.matches("Write `(.*?)`", log));
         String records = String.join("", Page.matches("and declare `(.*?)`", log));
         assertEquals("", compile(file(wrong.replaceAll("<<.*>>", advised) + records)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            25 AddOffsetsToTxnRequest 3 3+ | String groupId, long pid, short epoch, String txnId | in this order: txnId, pid, epoch, groupId.
+            25 AddOffsetsToTxnRequest 3 3+ | String group, long pid, short epoch, String transactionalId | in this order: transactionalId, pid, epoch, group.
+            1 FetchRequest 4 none | int replica, int maxBytes, int waitTime, int min, byte level, List<Topic> topics | in this order: replica, waitTime, min, maxBytes, level, topics.
+            11 JoinGroupRequest 0 none | String a, int rebalanceTimeoutMs, int timeout, String b, String c, Map<String, byte[]> d | [KafkaFieldExtra] rebalanceTimeoutMs is
+            21 DeleteRecordsRequest 0-1 none | Map<String, Map<Integer, Integer>> offsets, int timeoutMs | as []struct(string, []struct(int32, int32)), but in Kafka's DeleteRecordsRequest v0, Topics is encoded as []struct(string, []struct(int32, int64)).
+            """)
+    void oneMistakeGetsOneNoteThatIdentifiesIt(String header, String components, String expected) throws IOException {
+        String nested = "record Topic(String name, List<Part> parts) {} record Part(int id, long offset, int max) {}";
+        String log = compile(message(header, components, nested));
+
+        assertEquals(1, ids(log).size(), log);
+        assertTrue(log.contains(expected), log);
+    }
+
+    @Test
+    void aFieldOfOtherVersionsDoesNotStandForTheFieldInItsPosition() throws IOException {
+        String log = compile(message(
+                "11 JoinGroupRequest 0 none",
+                "String a, int rebalanceTimeoutMs, String b, String c, Map<String, byte[]> d",
+                ""));
+
+        assertEquals(List.of("rebalanceTimeoutMs"), Page.matches("\\[KafkaFieldExtra] (\\w+)", log));
+        assertEquals(List.of("int sessionTimeoutMs"), Page.matches("Add `(.*?)`", log));
     }
 
     @ParameterizedTest
