@@ -54,6 +54,16 @@ class KafkaSchemaTest {
             20 DeleteTopicsRequest 1-5 4+ | List<String> names, <<OptionalInt timeout>> | | int timeoutMs
             20 DeleteTopicsRequest 1-5 4+ | <<List<Name> names>>, int timeout | record Name(String name) {} | List<String> topicNames
             20 DeleteTopicsResponse 1-3 none | int a, <<Map<String, Integer> errors>> | | List<DeletableTopicResult> responses
+            22 InitProducerIdRequest 3 2+ | Optional<String> a, int b, <<OptionalInt id>>, @(defaultValue = '-1') short c | | @(absent = '-1') OptionalLong producerId
+            22 InitProducerIdRequest 3 2+ | Optional<String> a, int b, @(defaultValue = '-1') long c, <<Optional<Short> epoch>> | | @(absent = '-1') Optional<Short> producerEpoch
+            22 InitProducerIdRequest 2-3 2+ | Optional<String> a, int b, <<Id id>>, @(versions = '3+', absent = '-1') Optional<Short> c | @KafkaValue record Id(long id) {} | @(versions = '3+', defaultValue = '-1') Input.InitProducerIdRequest.Id id
+            11 JoinGroupRequest 0-1 none | String a, int b, <<OptionalInt c>>, String d, String e, Map<String, byte[]> f | | @(versions = '1+', absent = '-1', ignorable = true) OptionalInt rebalanceTimeoutMs
+            11 JoinGroupRequest 0-1 none | String a, int b, <<@(absent = '0') OptionalInt c>>, String d, String e, Map<String, byte[]> f | | @(versions = '1+', absent = '-1', ignorable = true) OptionalInt rebalanceTimeoutMs
+            12 HeartbeatResponse 0 none | <<Optional<KafkaError> error>> | | KafkaError errorCode
+            3 MetadataRequest 3-4 none | Optional<Set<String>> a, <<byte create>> | | @(versions = '4+', defaultValue = '1') byte create
+            10 FindCoordinatorRequest 0-1 none | String a, <<byte type>> | | @(versions = '1+') byte type
+            60 DescribeClusterRequest 0-1 0+ | boolean a, <<Kind kind>> | enum Kind { @KafkaCode(1) BROKERS, @KafkaCode(2) CONTROLLERS } | @(versions = '1+', defaultValue = '1') Input.DescribeClusterRequest.Kind kind
+            60 DescribeClusterRequest 0-1 0+ | boolean a, <<Kind kind>> | enum Kind { @KafkaCode(0) BROKERS } | @(versions = '1+', defaultValue = '1') byte endpointType
             26 EndTxnRequest 0-3 3+ | String a, long b, short c, <<Result result>> | enum Result { ABORT, COMMIT } | boolean committed
             3 MetadataRequest 1-3 none | <<Set<String> names>> | | @(nullable = '1+') Set<String> names
             12 HeartbeatRequest 0-4 4+ | String a, int b, String c, <<Optional<String> instance>> | | @(versions = '3+') Optional<String> instance
@@ -87,6 +97,34 @@ class KafkaSchemaTest {
 
         assertEquals(1, ids(log).size(), log);
         assertTrue(log.contains(expected), log);
+    }
+
+    @Test
+    void aRecordThatReplacesAMapKeepsItsKafkaErrorAndOptional() throws IOException {
+        String log = compile(message(
+                "23 OffsetForLeaderEpochResponse 2 none",
+                "int throttle, Map<String, Map<Integer, End>> topics",
+                "record End(KafkaError error, OptionalInt leaderEpoch, long offset) {}"));
+
+        assertTrue(
+                log.contains(expand("record EpochEndOffset(KafkaError errorCode, int partition,"
+                        + " @(absent = '-1') OptionalInt leaderEpoch, @(defaultValue = '-1') long endOffset) {}")),
+                log);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            10 FindCoordinatorRequest 1 none | String key, Kind kind | byte keyType
+            12 HeartbeatResponse 0 none      | Kind error            | short errorCode
+            """)
+    void anEnumIsKeptByFollowingTheSecondAdvice(String header, String components, String number) throws IOException {
+        String log = compile(message(header, components, "enum Kind { FIRST, SECOND }"));
+
+        assertEquals(List.of(number), Page.matches("Write `(.*?)`", log));
+        assertTrue(log.contains("use `@KafkaCode` to"), log);
+        String width = String.join("", Page.matches("`(@KafkaEnum.*?)`", log));
+        String coded = width + " enum Kind { @KafkaCode(0) FIRST, @KafkaCode(1) SECOND }";
+        assertEquals("", compile(message(header, components, coded)));
     }
 
     @Test
