@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Set;
 
 /** The records of a message. */
-final class Structs {
+public final class Structs {
 
     private Structs() {}
 
     /** Every record of the message once, the message itself first. */
-    static List<StructDeclaration> of(MessageDeclaration message) {
+    public static List<StructDeclaration> of(MessageDeclaration message) {
         return of(message.body());
     }
 

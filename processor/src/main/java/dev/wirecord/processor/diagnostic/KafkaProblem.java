@@ -5,13 +5,13 @@ import javax.tools.Diagnostic.Kind;
 /** The differences between a hand-written message and Kafka's schema. They are notes, because a fork may intend them. */
 public enum KafkaProblem implements ProblemType {
     KAFKA_FLEXIBLE("Version %s of this message %s flexible, but Kafka's %s %s. Write `flexible = \"%s\"`."),
-    KAFKA_FIELD_DIFFERS("%s %s, but in Kafka's %s, %s %s. Write `%s`%s."),
-    KAFKA_FIELD_MISSING("%s lacks the field %s of Kafka's %s. Add `%s` %s%s."),
+    KAFKA_FIELD_DIFFERS("%s %s, but in Kafka's %s, %s %s. %sWrite `%s`%s."),
+    KAFKA_FIELD_MISSING("%s lacks the field %s of Kafka's %s. %sAdd `%s` %s%s."),
     KAFKA_FIELD_EXTRA(
-            "%s is not in Kafka's %s, where this struct has %s. Remove it or, if other versions have it, limit its `versions` to those."),
-    KAFKA_FIELD_ORDER("%s is in the position of %s in Kafka's %s. Declare the components in this order: %s."),
+            "%s is not in Kafka's %s, where this struct has %s. %sRemove it or, if other versions have it, limit its `versions` to those."),
+    KAFKA_FIELD_ORDER("%s is in the position of %s in Kafka's %s. %sDeclare the components in this order: %s."),
     KAFKA_NESTING(
-            "%s is a nested record, but Kafka's %s has its fields without a struct around them, which gives other bytes. Replace it with the components of %s.");
+            "%s is a nested record, but Kafka's %s has its fields without a struct around them, which gives other bytes. %sReplace it with the components of %s.");
 
     private final String template;
 

@@ -128,6 +128,41 @@ class KafkaSchemaTest {
     }
 
     @Test
+    void aRecordThatTwoMessagesShareIsCopiedFirst() throws IOException {
+        String shared = "record Topic(String name, List<Part> parts) {} record Part(int index, long value) {}";
+        String delete = declaration("21 DeleteRecordsRequest 0 none", "List<Topic> topics, int timeout", "");
+        String commit = declaration(
+                "8 OffsetCommitRequest 5 none",
+                "String group, @(defaultValue = '-1') int generation, String member, List<Topic> topics",
+                "%s");
+
+        // The message with the note comes first, so the other one is not yet known when it is read.
+        String log = compile(file(commit.replace("%s", "") + delete + shared));
+
+        assertEquals(List.of("KafkaFieldMissing"), ids(log), log);
+        assertTrue(
+                log.contains("Because shop.Input.DeleteRecordsRequest also uses Part, first give"
+                        + " Input.OffsetCommitRequest.topics its own copy of Topic and Part, and edit only the copy. Add"),
+                log);
+        String copy = shared.replace(
+                "long value", "long value, " + Page.matches("Add `(.*?)`", log).get(0));
+        assertEquals("", compile(file(commit.replace("%s", copy) + delete + shared)));
+    }
+
+    @Test
+    void aRecordForTwoDifferentStructsOfOneMessageIsCopiedFirst() throws IOException {
+        String log = compile(message(
+                "18 ApiVersionsResponse 3 3+",
+                "short a, List<Key> b, int c, @(tag = 0) List<Range> supported, @(tag = 1, absent = '-1') OptionalLong d,"
+                        + " @(tag = 2) List<Range> finalized",
+                "record Key(short a, short b, short c) {} record Range(String name, short minVersion, int max) {}"));
+
+        assertEquals(
+                List.of("finalized also uses Range, first give Input.ApiVersionsResponse.supported its own copy of Range"),
+                Page.matches("Because (.*?), and edit", log));
+    }
+
+    @Test
     void aFieldOfOtherVersionsDoesNotStandForTheFieldInItsPosition() throws IOException {
         String log = compile(message(
                 "11 JoinGroupRequest 0 none",
