@@ -1,6 +1,7 @@
 package dev.wirecord.processor.check;
 
 import dev.wirecord.annotation.WireType;
+import dev.wirecord.logical.LogicalType;
 import dev.wirecord.processor.conversion.ArrayConversion;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
@@ -114,7 +115,10 @@ final class FieldTypeCheck implements MessageCheck {
     private static void checkEntityType(FieldDeclaration field, Diagnostics diagnostics) {
         EntityType label = field.entityType().value();
         ScalarType scalar = KafkaTypes.scalar(field);
-        if (label != EntityType.UNKNOWN && (scalar == null || !label.fits(scalar))) {
+        boolean isMap = field.type().conversion().logicalType().kind() == LogicalType.Kind.MAP;
+        if (isMap && KafkaTypes.isMarkedAsName(field)) {
+            diagnostics.report(field.entityType().anchor(), Problem.ENTITY_IN_MAP, field.component());
+        } else if (label != EntityType.UNKNOWN && (scalar == null || !label.fits(scalar))) {
             diagnostics.report(
                     field.entityType().anchor(),
                     Problem.ENTITY_TYPE,

@@ -3,6 +3,7 @@ package dev.wirecord.processor.check;
 import dev.wirecord.annotation.WireType;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.model.Carrier;
+import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.ScalarType;
 
 /** The Kafka types of fields: what the Java type says, and what {@code type = } adds. */
@@ -36,6 +37,12 @@ final class KafkaTypes {
     /** Whether the field is a string or bytes, alone and not in an array. */
     static boolean isStringOrBytes(FieldDeclaration field) {
         return field.type().isStringOrBytes(field.wireType().value());
+    }
+
+    /** Returns whether the field's {@code entityType} is a topic name, a group id or a transactional id. */
+    static boolean isMarkedAsName(FieldDeclaration field) {
+        EntityType type = field.entityType().value();
+        return type != EntityType.UNKNOWN && type.fits(ScalarType.STRING);
     }
 
     /** Whether Kafka has a null for the field's type. */

@@ -21,6 +21,7 @@ public final class MessageChecks {
             new RetiredCheck(),
             new NullabilityCheck(),
             new DefaultCheck(),
+            new EntityDefaultCheck(),
             new ConversionCheck());
 
     private MessageChecks() {}
