@@ -125,7 +125,7 @@ enum Mutation {
         }
     }
 
-    private static List<Component> tagged(HandWritten message) {
+    static List<Component> tagged(HandWritten message) {
         return message.records.values().stream()
                 .flatMap(List::stream)
                 .filter(component -> component.tag() >= 0)

@@ -44,7 +44,9 @@ public final class KafkaApiNames {
                 .map(word -> word.replaceFirst("s$", "") + "s?")
                 .collect(Collectors.joining("[._]?"));
         Pattern name = Pattern.compile(WORD_START + "(?i)" + singularOrPlural + ENDING);
-        return Stream.of(message.body().name().value(), message.body().className().canonicalName())
+        return Stream.of(
+                        message.body().name().value(),
+                        message.body().className().canonicalName())
                 .anyMatch(name.asPredicate());
     }
 }

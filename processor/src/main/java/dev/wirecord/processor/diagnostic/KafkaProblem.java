@@ -10,6 +10,8 @@ public enum KafkaProblem implements ProblemType {
     KAFKA_FIELD_EXTRA(
             "%s is not in Kafka's %s, where this struct has %s. %sRemove it or, if other versions have it, limit its `versions` to those."),
     KAFKA_FIELD_ORDER("%s is in the position of %s in Kafka's %s. %sDeclare the components in this order: %s."),
+    KAFKA_DEFAULT_MISSING(
+            "The builder of %s sends 0 for an unset %s, but Kafka's default is negative, and a broker treats 0 as a real value. Write %s. If the record is released, you can instead write `defaultValue = \"0\"`, which the wire lock accepts, and set each field in your code."),
     KAFKA_NESTING(
             "%s is a nested record, but Kafka's %s has its fields without a struct around them, which gives other bytes. %sReplace it with the components of %s.");
 

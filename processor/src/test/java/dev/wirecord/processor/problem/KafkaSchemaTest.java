@@ -36,8 +36,9 @@ class KafkaSchemaTest {
             3 MetadataRequest 4 none | Optional<Set<String>> topics, byte create |
             18 ApiVersionsResponse 0 none | short error, Map<Short, Range> keys | record Range(short min, short max) {}
             18 ApiVersionsResponse 3 3+ | short a, List<Key> b, int c, @(tag = 1, absent = '-1') OptionalLong d | record Key(short a, short b, short c) {} @KafkaRetired record Old(@(tag = 0) int e) {}
-            63 BrokerHeartbeatRequest 1 0+ | int a, long b, long c, boolean d, boolean e, @(tag = 0) Optional<List<UUID>> f |
-            22 InitProducerIdRequest 3-6 2+ | Optional<String> a, int b, long c, short d |
+            63 BrokerHeartbeatRequest 1 0+ | int a, @(defaultValue = '-1') long b, long c, boolean d, boolean e, @(tag = 0) Optional<List<UUID>> f |
+            22 InitProducerIdRequest 3-6 2+ | Optional<String> a, int b, @(absent = '-1') OptionalLong c, @(defaultValue = '0') short d |
+            22 InitProducerIdRequest 3 2+ | Optional<String> a, int b, @(absent = '0') OptionalLong c, @SuppressWarnings('wirecord') short d |
             22 InitProducerIdResponse 3-6 2+ | int a, short b, long c, short d |
             """)
     @Tag("slow")
@@ -141,8 +142,9 @@ class KafkaSchemaTest {
 
         assertEquals(List.of("KafkaFieldMissing"), ids(log), log);
         assertTrue(
-                log.contains("Because shop.Input.DeleteRecordsRequest also uses Part, first give"
-                        + " Input.OffsetCommitRequest.topics its own copy of Topic and Part, and edit only the copy. Add"),
+                log.contains(
+                        "Because shop.Input.DeleteRecordsRequest also uses Part, first give"
+                                + " Input.OffsetCommitRequest.topics its own copy of Topic and Part, and edit only the copy. Add"),
                 log);
         String copy = shared.replace(
                 "long value", "long value, " + Page.matches("Add `(.*?)`", log).get(0));
@@ -158,8 +160,45 @@ class KafkaSchemaTest {
                 "record Key(short a, short b, short c) {} record Range(String name, short minVersion, int max) {}"));
 
         assertEquals(
-                List.of("finalized also uses Range, first give Input.ApiVersionsResponse.supported its own copy of Range"),
+                List.of(
+                        "finalized also uses Range, first give Input.ApiVersionsResponse.supported its own copy of Range"),
                 Page.matches("Because (.*?), and edit", log));
+    }
+
+    @Test
+    void aMissingDefaultIsNotedForEveryJavaTypeOfANumber() throws IOException {
+        String request = declaration(
+                "8 OffsetCommitRequest 2 none",
+                "String a, %sGeneration generation, String b, %sDuration retention, Map<String, List<Part>> c",
+                "@KafkaValue record Generation(int id) {} record Part(int a, long b, Optional<String> c) {}");
+
+        String log = compile(file(request.replace("%s", "")));
+
+        assertEquals(
+                List.of("`defaultValue = \"-1\"` on generation and retention"), Page.matches("Write (.*?)\\. ", log));
+        assertEquals("", compile(file(request.replace("%s", "@(defaultValue = '-1') "))));
+        assertEquals("", compile(file(request.replace("%s", "@(defaultValue = '0') "))));
+    }
+
+    @Test
+    void theWireLockAcceptsADefaultOfZeroAndKafkasDefaultOnlyInANewBlock() throws IOException {
+        Path lock = directory.resolve("wire.lock");
+        String option = "-Awirecord.lock=" + lock;
+        String request = declaration(
+                "22 InitProducerIdRequest 0-4 2+",
+                "Optional<String> id, int timeout, @(versions = '3+'%s) long pid, @(versions = '3+'%s) short epoch",
+                "");
+        JavaFileObject withKafkasDefault = file(request.replace("%s", ", defaultValue = '-1'"));
+
+        assertEquals(
+                List.of("KafkaDefaultMissing"),
+                ids(workspace().withOption(option).compile(file(request.replace("%s", "")))));
+        assertEquals("", workspace().withOption(option).compile(file(request.replace("%s", ", defaultValue = '0'"))));
+        String error = workspace().withOption(option).compile(withKafkasDefault);
+        assertTrue(error.contains("delete the block of shop.Input.InitProducerIdRequest"), error);
+
+        Files.writeString(lock, Files.readString(lock).replaceFirst("(?s)shop\\.Input\\.InitProducerIdRequest:.*", ""));
+        assertEquals("", workspace().withOption(option).compile(withKafkasDefault));
     }
 
     @Test
@@ -248,6 +287,28 @@ class KafkaSchemaTest {
 
         assertEquals(
                 List.of(page.blocks("text").get(0).strip().replaceAll("\\s+", " ")), Page.matches("(\\[Kafka.*)", log));
+    }
+
+    @Test
+    void theManualListsNamesThatAreCompared() throws IOException {
+        String table = Page.read("reference/existing-formats.md").text();
+        List<String> rows = Page.matches("(?m)^\\| (`.*` \\| \\d+ \\| .*) \\|$", table);
+        assertEquals(4, rows.size());
+        for (String row : rows) {
+            String[] cells = row.split(" \\| ", -1);
+            for (String name : Page.matches("`(.*?)`", cells[0])) {
+                String record =
+                        declaration(cells[1] + " " + name.replaceFirst(".*\\.", "") + " 4 none", "double a", "");
+                String log = compile(file(name.contains(".") ? "interface Produce { " + record + " }" : record));
+
+                assertEquals(
+                        Page.matches("`(.*?)`", cells[2]),
+                        Page.matches("Kafka's (\\w+) v4", log).stream()
+                                .distinct()
+                                .toList(),
+                        name);
+            }
+        }
     }
 
     private String compile(JavaFileObject source) throws IOException {
