@@ -19,6 +19,9 @@ final class Component {
     String type;
     String name;
 
+    /** Whether only the name reveals the component's mistake, so that it must stay Kafka's. */
+    boolean keepsName;
+
     Component(String type, String name) {
         this.type = type;
         this.name = name;

@@ -103,12 +103,20 @@ final class HandWritten {
         };
     }
 
+    /** Returns whether a component still has the name of one of the {@link #omitted} fields of its record. */
+    boolean hasLeftover() {
+        return omitted.stream()
+                .anyMatch(each -> each.record().stream()
+                        .anyMatch(component ->
+                                component.name.equalsIgnoreCase(each.field().name())));
+    }
+
     /** Gives about this percentage of the components another name, which may or may not resemble Kafka's. */
     void rename(int percent, Random random) {
         int count = 0;
         for (List<Component> record : records.values()) {
             for (Component component : record) {
-                if (random.nextInt(100) < percent) {
+                if (!component.keepsName && random.nextInt(100) < percent) {
                     component.name = random.nextBoolean() ? component.name + "Own" : "own" + count++;
                 }
             }

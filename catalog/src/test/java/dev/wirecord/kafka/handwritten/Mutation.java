@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /** The mistakes that a user can make in a record, and that still compile. */
 enum Mutation {
@@ -14,6 +15,7 @@ enum Mutation {
     LATER_TAG,
     TAGGED_DEFAULT,
     LEFTOVER,
+    SWAPPED_WITH_SAME_TYPE,
     OTHER_TYPE,
     NOT_A_LIST,
     MISSING,
@@ -60,6 +62,7 @@ enum Mutation {
         HandWritten.Omitted omitted = message.omitted.get(random.nextInt(message.omitted.size()));
         Component component = message.component(omitted.field());
         component.remove("versions", "nullable", "defaultValue");
+        component.keepsName = true;
         omitted.record().add(omitted.index(), component);
         return true;
     }
@@ -78,6 +81,7 @@ enum Mutation {
                                 || tagged(message).stream()
                                         .anyMatch(each -> record.equals(message.records.get(each.type))));
             case LEFTOVER -> false;
+            case SWAPPED_WITH_SAME_TYPE -> !isTagged && !versions.isNone() && twin(record, component) >= 0;
             case OTHER_TYPE, EXTRA -> true;
             case NOT_A_LIST -> component.type.startsWith("List<");
             case MISSING -> !isTagged;
@@ -100,6 +104,12 @@ enum Mutation {
             case UNTAGGED -> component.remove("tag");
             case TAGGED_DEFAULT -> component.setText("defaultValue", 7);
             case LEFTOVER -> throw new AssertionError("a leftover is no edit of a component");
+            case SWAPPED_WITH_SAME_TYPE -> {
+                int other = twin(record, component);
+                component.keepsName = true;
+                record.get(other).name = "swapped";
+                Collections.swap(record, index, other);
+            }
             case OTHER_TYPE -> retype(component, otherScalar(component.type, random));
             case NOT_A_LIST -> retype(component, component.type.replaceAll("List<|>", ""));
             case MISSING -> record.remove(index);
@@ -123,6 +133,16 @@ enum Mutation {
             case FLEXIBLE_EARLIER -> message.flexible = Versions.from(message.flexible.lowest() - 1);
             case NEVER_FLEXIBLE -> message.flexible = Versions.NONE;
         }
+    }
+
+    /** Returns the index of another component with the same type and attributes, or -1. */
+    private static int twin(List<Component> record, Component component) {
+        return IntStream.range(0, record.size())
+                .filter(i -> !record.get(i).equals(component)
+                        && record.get(i).type.equals(component.type)
+                        && record.get(i).attributes.equals(component.attributes))
+                .findFirst()
+                .orElse(-1);
     }
 
     static List<Component> tagged(HandWritten message) {
