@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 final class HandWritten {
 
     private static final Pattern RECORD = Pattern.compile("record (\\w+)\\((.*?)\\) \\{}");
-    private static final Pattern DEFAULT = Pattern.compile("`defaultValue = \"(.*?)\"` on (.*?)(?:,|\\.\\s)");
+    private static final Pattern DEFAULT = Pattern.compile("`defaultValue = \"(.*?)\"` on (.*?)(?:, and |\\.\\s)");
 
     /** A field of other versions, and the position that it would have in a record. */
     record Omitted(List<Component> record, int index, FieldSchema field) {}
@@ -172,7 +172,7 @@ final class HandWritten {
 
     /** Sets the default of the components in a text such as {@code id and Partition.epoch}. */
     private void setDefaults(String components, String value) {
-        for (String label : components.split(" and ", -1)) {
+        for (String label : components.split(", | and ", -1)) {
             int dot = label.indexOf('.');
             Objects.requireNonNull(records.get(dot < 0 ? name() : label.substring(0, dot)), label).stream()
                     .filter(component -> component.name.equals(label.substring(dot + 1)))
