@@ -116,7 +116,8 @@ class FetchSessionRulesTest {
                     UnmarkedRequest.class,
                     () -> consumer.poll(POLL),
                     () -> broker.exchanges().of(UnmarkedRequest.class, Object.class).stream()
-                            .anyMatch(fetch -> List.of().equals(fetch.request().values().get("Topics"))));
+                            .anyMatch(fetch ->
+                                    List.of().equals(fetch.request().values().get("Topics"))));
         }
     }
 

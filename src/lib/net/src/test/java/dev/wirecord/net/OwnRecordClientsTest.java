@@ -251,7 +251,8 @@ class OwnRecordClientsTest {
     }
 
     private static int transactionVersion(Admin admin) throws Exception {
-        var features = admin.describeFeatures().featureMetadata().get(1, MINUTES).finalizedFeatures();
+        var features =
+                admin.describeFeatures().featureMetadata().get(1, MINUTES).finalizedFeatures();
         return Objects.requireNonNull(features.get("transaction.version")).maxVersionLevel();
     }
 

@@ -312,11 +312,11 @@ class OwnRecordGuardsTest {
                     KafkaServer.builder().registry(registry).history(false).start()) {
                 AtomicReference<SeededExchange> current = new AtomicReference<>();
                 Class<?> type = registry.request(apiKey).recordType();
-                server.on(type, Object.class)
-                        .answer(request -> {
+                server.on(type, Object.class).answer(request -> {
                     SeededExchange exchange = requireNonNull(current.get());
                     return new Frames(registry)
-                            .decodeResponse(exchange.response(), apiKey, exchange.id().apiVersion())
+                            .decodeResponse(
+                                    exchange.response(), apiKey, exchange.id().apiVersion())
                             .body();
                 });
                 selector.apply(server.on(type, Object.class)).fail(ERROR);
