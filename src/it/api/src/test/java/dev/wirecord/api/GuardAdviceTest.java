@@ -31,11 +31,13 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Follows the advice of a gateway's warnings about own records, with the processor and a wire lock. */
+@Tag("slow")
 class GuardAdviceTest {
 
     private static final CodecRegistry CATALOG = CodecRegistry.of(new KafkaCodecs());

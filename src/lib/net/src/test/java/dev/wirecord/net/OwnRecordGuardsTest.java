@@ -55,6 +55,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -161,6 +162,7 @@ class OwnRecordGuardsTest {
     }
 
     @Test
+    @Tag("slow")
     void rulesForGroupsFailTheSame() {
         Set<Integer> guarded = compare(rule(rule -> rule.forGroup(DENIED)));
 
@@ -168,6 +170,7 @@ class OwnRecordGuardsTest {
     }
 
     @Test
+    @Tag("slow")
     void rulesForWholeRequestsFailTheSame() {
         Set<Integer> guarded = compare(rule(rule -> rule));
 
