@@ -40,11 +40,20 @@ class UriFieldsTest {
     }
 
     @Test
-    void thePathOfAnErrorOmitsAUriKey() {
+    void thePathOfAnErrorOmitsAnInvalidUriKey() {
         SchemaJson visits = SchemaJson.of(UriFieldsTest_VisitsCodec.INSTANCE.schema());
 
         assertEquals(
                 "Visits v1, counts[1]: " + problem(), error(visits, "{\"counts\":{\"a:b\":1,\"" + INVALID + "\":2}}"));
+    }
+
+    @Test
+    void thePathOfAnInvalidValueHasItsUriKey() {
+        SchemaJson visits = SchemaJson.of(UriFieldsTest_VisitsCodec.INSTANCE.schema());
+
+        var error = assertThrows(WirecordJsonException.class, () -> visits.fromJson("{\"counts\":{\"a:b\":[]}}", 1));
+
+        assertEquals("counts[\"a:b\"]", error.fieldPath().orElseThrow());
     }
 
     private static String problem() {

@@ -44,15 +44,17 @@ final class MapForm extends Form {
         List<Integer> ends = entries.endsToSort(json);
         int count = 0;
         for (String name; (name = json.parser.nextFieldName()) != null; count++) {
+            boolean isKeyValid = false;
             try {
                 if (!key.encodeKey(unwrap(name), json)) {
                     throw Mismatch.of("the key " + JsonWords.quote(name), key.expected());
                 }
+                isKeyValid = true;
                 json.parser.nextToken();
                 value.encode(json);
             } catch (Mismatch e) {
-                // A URI can contain a password or a token, so the path has the index of its entry.
-                throw e.in("[" + (key instanceof UriForm ? count : JsonWords.quote(name)) + "]");
+                // An invalid URI can contain a password or a token, so the path has the index of its entry.
+                throw e.in("[" + (!isKeyValid && key instanceof UriForm ? count : JsonWords.quote(name)) + "]");
             }
             entry.putEmptyTags(json.out);
             if (ends != null) {
