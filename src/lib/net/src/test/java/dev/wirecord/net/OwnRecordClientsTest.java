@@ -205,7 +205,7 @@ class OwnRecordClientsTest {
     }
 
     @Test
-    void proxyWithoutFiltersAndHandlerWithARangeLowerTheFeatureToo() throws Exception {
+    void proxyWithoutFiltersLowersTheFeatureButAHandlersRangeDoesNot() throws Exception {
         Filter handler = Filter.serve(
                 ProduceRequest.class, 3, 9, (request, context) -> context.reject(KafkaError.POLICY_VIOLATION));
         try (MockBroker kafka = MockBroker.start();
@@ -218,7 +218,8 @@ class OwnRecordClientsTest {
                         .start();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", serving.address()))) {
             assertTransactionCommits(plain.address(), "own-txn", 1);
-            assertEquals(1, transactionVersion(admin));
+            // The broker never gets the handler's requests, so their version does not affect its transactions.
+            assertEquals(2, transactionVersion(admin));
         }
     }
 

@@ -126,7 +126,7 @@ public final class VersionLimits {
                     .build());
         }
         apis.sort(Comparator.comparing(ApiVersion::apiKey));
-        return withApis(offer, apis);
+        return ApiVersionsResponseBuilder.from(offer).apiKeys(apis).build();
     }
 
     /**
