@@ -47,6 +47,7 @@ class ReservedKeySessionTest {
         WRAPPED_SERVE,
         TYPED_FILTER,
         GENERAL_FILTER,
+        WRAPPED_GENERAL_FILTER,
         RULE
     }
 
@@ -152,12 +153,13 @@ class ReservedKeySessionTest {
         }
     }
 
-    @Test
-    void otherHandlersAreAdvertisedBesideAnUnrelatedApiWithTheKeyOfApiVersions() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void otherHandlersAreAdvertisedBesideAnUnrelatedApiWithTheKeyOfApiVersions(boolean isWrapped) throws Exception {
         try (KafkaServer server = KafkaServer.service()
                         .registry(withOtherApi(unrelated(ApiKeys.API_VERSIONS)))
                         .sasl(USERS)
-                        .filter(otherHandler())
+                        .filter(isWrapped ? Filter.perConnection(connection -> otherHandler()) : otherHandler())
                         .start();
                 RawClient client = new RawClient(server.address())) {
             ApiVersionsResponse offer = client.add(0, new ApiVersionsRequestBuilder().build())
@@ -236,6 +238,7 @@ class ReservedKeySessionTest {
             case GENERAL_FILTER ->
                 (request, context, next) ->
                         request.apiKey() == apiKey ? completedFuture(request.respond(handle())) : next.send(request);
+            case WRAPPED_GENERAL_FILTER -> Filter.perConnection(connection -> filter(Handler.GENERAL_FILTER, apiKey));
             case RULE -> (request, context, next) -> next.send(request);
         };
     }

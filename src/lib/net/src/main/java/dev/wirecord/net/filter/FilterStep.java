@@ -59,17 +59,23 @@ record FilterStep(FilterConnection connection, FilterCall call, int index, boole
     }
 
     private CompletionStage<Response> filter(Request request) {
-        Filter filter = connection.filters().get(index);
         Next next = new FilterStep(connection, call, index + 1, isOwn);
-        if (request.isStepWithUnrelatedKey() && !negotiatesVersions(filter)) {
-            return next.send(request);
-        }
-        return attempt(() -> filter.filter(request, new StepContext(this, request), next));
+        return attempt(() -> run(connection.filters().get(index), request, new StepContext(this, request), next));
     }
 
-    /** Returns whether a filter needs a client's first ApiVersions request, and runs no code of the user's for it. */
+    /** Runs a filter, unless it could take a step of authentication for a request of the custom API with that key. */
+    static CompletionStage<Response> run(Filter filter, Request request, FilterContext context, Next next) {
+        return request.isStepWithUnrelatedKey() && !negotiatesVersions(filter)
+                ? next.send(request)
+                : filter.filter(request, context, next);
+    }
+
+    /** Returns whether a filter needs a client's first ApiVersions request, and passes it to no code of the user's. */
     private static boolean negotiatesVersions(Filter filter) {
-        return filter instanceof ServedApi || filter instanceof SaslTermination || filter instanceof UpstreamSasl;
+        return filter instanceof ServedApi
+                || filter instanceof PerConnectionFilter
+                || filter instanceof SaslTermination
+                || filter instanceof UpstreamSasl;
     }
 
     private CompletionStage<Response> sendUpstream(Request request) {
