@@ -14,10 +14,15 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.AddOffsetsToTxnRequestBuilder;
+import dev.wirecord.kafka.FetchRequest;
 import dev.wirecord.kafka.FetchRequestBuilder;
 import dev.wirecord.kafka.FetchRequest_FetchPartitionBuilder;
 import dev.wirecord.kafka.FetchRequest_FetchTopicBuilder;
 import dev.wirecord.kafka.FetchResponse;
+import dev.wirecord.kafka.FetchResponseBuilder;
+import dev.wirecord.kafka.FetchResponse_FetchableTopicResponseBuilder;
+import dev.wirecord.kafka.FetchResponse_NodeEndpointBuilder;
+import dev.wirecord.kafka.FetchResponse_PartitionDataBuilder;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.kafka.ProduceRequest;
@@ -27,9 +32,12 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.RecordMapper;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.oracle.broker.SharedBroker;
+import dev.wirecord.record.RecordBatchBuilder;
+import dev.wirecord.record.Records;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.Versions;
 import dev.wirecord.support.Page;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -142,6 +150,40 @@ class OwnRecordClientsTest {
 
             assertEquals(1, seen.brokers().size());
             assertTrue(seen.brokers().get(0).port() != real.brokers().get(0).port(), seen::toString);
+        }
+    }
+
+    @Test
+    void streamedFetchResponseHidesTheAddressesThatTheRecordOmits() throws Exception {
+        // Above the size from which a proxy streams a response.
+        Records batch = new RecordBatchBuilder()
+                .append(1, null, ByteBuffer.allocate(200_000))
+                .build();
+        var topic = new FetchResponse_FetchableTopicResponseBuilder()
+                .partitions(List.of(
+                        new FetchResponse_PartitionDataBuilder().records(batch).build()))
+                .build();
+        var leader = new FetchResponse_NodeEndpointBuilder()
+                .nodeId(7)
+                .host("leader.invalid")
+                .port(9092)
+                .build();
+        try (MockBroker kafka = MockBroker.start();
+                KafkaProxy proxy = KafkaProxy.builder(kafka.address())
+                        .registry(UNMARKED_WITH_OTHER_NAMES.registry(ApiKeys.FETCH))
+                        .start();
+                RawClient client = new RawClient(proxy.address())) {
+            kafka.on(FetchRequest.class)
+                    .answer(request -> new FetchResponseBuilder()
+                            .responses(List.of(topic))
+                            .nodeEndpoints(List.of(leader))
+                            .build());
+
+            FetchResponse response =
+                    client.add(16, new FetchRequestBuilder().build()).send().read(16, FetchResponse.class);
+
+            assertEquals(List.of(topic), response.responses());
+            assertEquals(List.of(), response.nodeEndpoints());
         }
     }
 
