@@ -1,6 +1,9 @@
 package dev.wirecord.schema;
 
-/** What a field's value stands for in a Kafka cluster: a label for tools, without effect on the bytes. */
+/**
+ * What a field's value identifies in a Kafka cluster. It does not change the bytes, but gateways depend on it to find the
+ * topic names, group ids and transactional ids that they authorize and rename.
+ */
 public enum EntityType {
     /** Nothing in particular. */
     UNKNOWN("unknown", null),
