@@ -82,6 +82,36 @@ class ApiVersionsFallbackTest {
     }
 
     @Test
+    void rejectionIsNamedIfTheRecordLacksVersion0() {
+        Frames own = new Frames(CodecRegistry.of(new ApiVersionsCodec("1-3")));
+        ByteBuffer frame = hexBuffer("00000010", HEADER, UNSUPPORTED_VERSION);
+
+        for (int version : new int[] {1, 2, 3}) {
+            assertEquals(
+                    "ApiVersionsResponse v" + version + ", byte 8: the server rejected this version with"
+                            + " UNSUPPORTED_VERSION (35), and always sends that response in version 0. To read which"
+                            + " versions the server supports, add version 0 to dev.wirecord.frame.ApiVersionsAnswer"
+                            + " (12 bytes left)",
+                    assertThrows(MalformedMessageException.class, () -> own.decodeResponse(frame, 18, version))
+                            .getMessage());
+            assertEquals(0, frame.position());
+        }
+    }
+
+    @Test
+    void corruptResponseKeepsItsErrorIfTheRecordLacksVersion0() {
+        Frames own = new Frames(CodecRegistry.of(new ApiVersionsCodec("3")));
+
+        for (ByteBuffer frame : List.of(hexBuffer("00000007", HEADER, "000000"), hexBuffer("00000005", HEADER, "00"))) {
+            assertEquals(
+                    assertThrows(MalformedMessageException.class, () -> frames.decodeResponse(frame, 18, 3))
+                            .getMessage(),
+                    assertThrows(MalformedMessageException.class, () -> own.decodeResponse(frame, 18, 3))
+                            .getMessage());
+        }
+    }
+
+    @Test
     void otherApisHaveNoFallback() {
         ByteBuffer inVersion0 = hexBuffer("00000007", HEADER, "00 0001"); // version 2 wants one more tag section
 
