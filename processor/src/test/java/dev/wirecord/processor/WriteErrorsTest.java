@@ -198,7 +198,8 @@ class WriteErrorsTest {
     void valuesThatTheVersionLacks() {
         String allowed = " is null, and only versions 2+ allow that";
         assertUnsupported("rackIsNull", 1, "brokers[1].rack", ": brokers[1].rack" + allowed);
-        String present = " must be its default, Owner with default values, because only versions 3+ have that field";
+        String present = " must be its default, Owner with default values, because only versions 3+ have that field"
+                + ". Use one of those versions. If the record is yours and the value may be dropped, declare the field with ignorable = true";
         for (int version = 0; version <= 2; version++) {
             assertUnsupported("brokerHasAnOwner", version, "brokers[1].owner", ": brokers[1].owner" + present);
         }

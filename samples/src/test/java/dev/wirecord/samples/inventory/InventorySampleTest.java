@@ -105,7 +105,8 @@ class InventorySampleTest {
                 "client sends    0000004e03e90003000000010006" + "73616d706c65" + "00",
                 lines.get(0).substring(0, 58));
         assertEquals(
-                "in version 1    ReserveStockRequest v1: customerId must be its default, 00000000-0000-0000-0000-000000000000, because only versions 2+ have that field",
+                "in version 1    ReserveStockRequest v1: customerId must be its default, 00000000-0000-0000-0000-000000000000, because only versions 2+ have that field"
+                        + ". Use one of those versions. If the record is yours and the value may be dropped, declare the field with ignorable = true",
                 lines.get(4));
     }
 

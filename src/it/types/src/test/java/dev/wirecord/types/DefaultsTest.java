@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.InvalidValueException;
 import dev.wirecord.error.UnsupportedVersionException;
@@ -24,6 +25,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DefaultsTest {
+
+    private static final String ONLY_IN_VERSION_1 = ", because only versions 1+ have that field"
+            + ". Use one of those versions. If the record is yours and the value may be dropped, declare the field with ignorable = true";
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
     record Typed(
@@ -170,21 +174,20 @@ class DefaultsTest {
     @Test
     @SuppressWarnings("NullOptional")
     void nullInAnOlderVersionNamesTheDefault() {
-        String reason = ", because only versions 1+ have that field";
         assertEquals(
-                "Bill v0: note must be its default, \"\"" + reason,
+                "Bill v0: note must be its default, \"\"" + ONLY_IN_VERSION_1,
                 unsupported(new Bill(null, new Part(1, List.of()))));
         assertEquals(
-                "Bill v0: part.labels must be its default, empty" + reason,
+                "Bill v0: part.labels must be its default, empty" + ONLY_IN_VERSION_1,
                 unsupported(new Bill("", new Part(1, null))));
         assertEquals(
-                "Typed v0: status must be its default, Status.PAID" + reason,
+                "Typed v0: status must be its default, Status.PAID" + ONLY_IN_VERSION_1,
                 unsupported(new DefaultsTest_TypedBuilder().status(null).build()));
         assertEquals(
-                "Typed v0: gift must be its default, Optional.empty()" + reason,
+                "Typed v0: gift must be its default, Optional.empty()" + ONLY_IN_VERSION_1,
                 unsupported(new DefaultsTest_TypedBuilder().gift(null).build()));
         assertEquals(
-                "Typed v0: sku must be its default, \"none\"" + reason,
+                "Typed v0: sku must be its default, \"none\"" + ONLY_IN_VERSION_1,
                 unsupported(new DefaultsTest_TypedBuilder().sku(null).build()));
     }
 
@@ -195,12 +198,40 @@ class DefaultsTest {
 
     @Test
     void defaultOfADecimalOrTimeIsNamedAsAValue() {
-        String reason = ", because only versions 1+ have that field";
         assertEquals(
-                "Converted v0: total must be its default, zero" + reason,
+                "Converted v0: total must be its default, zero" + ONLY_IN_VERSION_1,
                 unsupported(new Converted(BigInteger.TEN, new Timestamp(0))));
         assertEquals(
-                "Converted v0: at must be its default, the epoch (1970-01-01T00:00 UTC)" + reason,
+                "Converted v0: at must be its default, the epoch (1970-01-01T00:00 UTC)" + ONLY_IN_VERSION_1,
                 unsupported(new Converted(BigInteger.ZERO, new Timestamp(1))));
+    }
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Unset(
+            @KafkaField(versions = "1+") long producerId,
+            @KafkaField(versions = "1+") double ratio) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0-1")
+    record Advised(
+            @KafkaField(versions = "1+", defaultValue = "-1")
+            long producerId,
+
+            @KafkaField(versions = "1+", ignorable = true) double ratio) {}
+
+    @Test
+    void numberWithTheDefault0IsAlsoAdvisedADefaultValue() {
+        String advice = ONLY_IN_VERSION_1
+                + ". If the value means \"not set\" and the field is not released, make it the field's defaultValue";
+        assertEquals("Unset v0: producerId must be its default, 0" + advice, unsupported(new Unset(-1, 0)));
+        assertEquals("Unset v0: ratio must be its default, 0.0" + advice, unsupported(new Unset(0, 0.5)));
+        assertEquals(
+                "Advised v0: producerId must be its default, -1" + ONLY_IN_VERSION_1, unsupported(new Advised(7, 0)));
+    }
+
+    @Test
+    void advisedEditsMakeTheOldVersionWritable() {
+        VersionedCodec<Advised> codec = DefaultsTest_AdvisedCodec.INSTANCE.at(0);
+
+        assertEquals(new Advised(-1, 0), codec.decode(codec.encode(new Advised(-1, 0.5))));
     }
 }
