@@ -23,6 +23,6 @@ class Input {
     record FirstRecord(int id) {}
 
     @KafkaMessage(apiKey = 900, type = MessageType.METADATA, versions = "0")
-    //                     ^ [ApiKeyTaken] API key 900 is already used by the metadata FirstRecord. All versions of a message belong in one record, so if these are two versions, merge them and set `versions` on the fields that differ. Otherwise keep the key on the released message, and give the new message an unused key.
+    //                     ^ [ApiKeyTaken] API key 900 is already used by the metadata FirstRecord. All versions of a message belong in one record, so if these are two versions, merge them and set `versions` on the fields that differ. Otherwise keep the key on the released message, and give the new message an unused key. If the two records belong to different topics or logs, keep both keys instead, and move one to another package.
     record SecondRecord(int id) {}
 }
