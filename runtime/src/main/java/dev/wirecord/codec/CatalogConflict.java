@@ -25,10 +25,14 @@ final class CatalogConflict {
 
     private CatalogConflict() {}
 
+    static boolean isCatalog(CodecProvider provider) {
+        return provider.getClass().getName().equals(PROVIDER);
+    }
+
     /** Checks the class path of a provider, if it is the catalog's. */
     static void check(CodecProvider provider) {
         ClassLoader loader = provider.getClass().getClassLoader();
-        if (loader == null || !provider.getClass().getName().equals(PROVIDER)) {
+        if (loader == null || !isCatalog(provider)) {
             return;
         }
         try {

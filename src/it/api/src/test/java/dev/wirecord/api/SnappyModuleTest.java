@@ -7,7 +7,6 @@ import dev.wirecord.record.Records;
 import java.io.IOException;
 import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
-import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Set;
@@ -28,7 +27,8 @@ class SnappyModuleTest {
 
     @Test
     void readsWithTheNewName() throws Exception {
-        assertReads(BOOT.defineModulesWithOneLoader(resolve(location(Snappy.class), "org.xerial.snappy"), PARENT));
+        assertReads(BOOT.defineModulesWithOneLoader(
+                resolve(Compilation.location(Snappy.class), "org.xerial.snappy"), PARENT));
     }
 
     @Test
@@ -60,9 +60,12 @@ class SnappyModuleTest {
                 .buffer();
     }
 
-    private static Configuration resolve(Path snappy, String module) throws URISyntaxException {
+    private static Configuration resolve(Path snappy, String module) {
         return BOOT.configuration()
-                .resolve(ModuleFinder.of(location(Records.class), snappy), ModuleFinder.of(), Set.of(RUNTIME, module));
+                .resolve(
+                        ModuleFinder.of(Compilation.location(Records.class), snappy),
+                        ModuleFinder.of(),
+                        Set.of(RUNTIME, module));
     }
 
     private static Path oldestJar() throws IOException {
@@ -70,9 +73,5 @@ class SnappyModuleTest {
                 .filter(jar -> jar.getFileName().toString().startsWith("snappy-java-"))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static Path location(Class<?> type) throws URISyntaxException {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 }
