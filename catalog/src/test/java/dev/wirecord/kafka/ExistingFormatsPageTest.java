@@ -4,22 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.wirecord.codec.CodecProvider;
-import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
-import dev.wirecord.error.DuplicateCodecException;
 import dev.wirecord.error.MalformedMessageException;
-import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
-import dev.wirecord.kafka.group.OffsetCommitKeyCodec;
-import dev.wirecord.kafka.metadata.UnfenceBrokerRecordCodec;
-import dev.wirecord.schema.MessageType;
 import dev.wirecord.support.Page;
 import dev.wirecord.type.TaggedFields;
 import java.io.ByteArrayOutputStream;
@@ -33,11 +25,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.UUID;
 import javax.tools.ToolProvider;
@@ -48,20 +38,11 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.metadata.RegisterBrokerRecord.BrokerEndpoint;
-import org.apache.kafka.common.metadata.UnfenceBrokerRecord;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.coordinator.group.generated.GroupMetadataKey;
-import org.apache.kafka.coordinator.group.generated.LegacyOffsetCommitKey;
-import org.apache.kafka.coordinator.group.generated.LegacyOffsetCommitValue;
-import org.apache.kafka.coordinator.group.generated.OffsetCommitKey;
 import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
-import org.apache.kafka.metadata.MetadataRecordSerde;
-import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -69,27 +50,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compiles the listings of existing-formats.md, and runs them against Kafka's bytes. */
+/** Compiles the listings of existing-formats.md, and runs them against Kafka's bytes. {@link LogRecipesTest} has the rest. */
 class ExistingFormatsPageTest {
 
     private static final Page PAGE = Page.read("reference/existing-formats.md");
-    private static final byte[] KEY = MessageUtil.toCoordinatorTypePrefixedBytes(
-            new OffsetCommitKey().setGroup("billing").setTopic("orders").setPartition(3));
-    private static final Object PARTITION = dev.wirecord.kafka.group.OffsetCommitKey.builder()
-            .group("billing")
-            .topic("orders")
-            .partition(3)
-            .build();
 
     private static URLClassLoader listings;
 
     @BeforeAll
     static void compile(@TempDir Path directory) throws IOException {
+        String formats = PAGE.text().substring(0, PAGE.text().indexOf("## Read `__consumer_offsets`"));
+        List<String> blocks = new Page(formats).blocks("java");
         Path source = Files.writeString(directory.resolve("Listings.java"), """
                 import dev.wirecord.annotation.*;
                 import dev.wirecord.codec.MessageCodec;
-                import dev.wirecord.kafka.group.*;
-                import dev.wirecord.io.ByteReader;
                 import dev.wirecord.type.*;
                 import java.nio.ByteBuffer;
                 import java.util.*;
@@ -102,7 +76,7 @@ class ExistingFormatsPageTest {
                     %s
                 }
                 """.formatted(
-                Page.matches("`uint16` \\| `(.*)`", PAGE.text()).get(0), String.join("\n", PAGE.blocks("java"))));
+                        Page.matches("`uint16` \\| `(.*)`", PAGE.text()).get(0), String.join("\n", blocks)));
         ByteArrayOutputStream log = new ByteArrayOutputStream();
         String path = System.getProperty("java.class.path");
         ToolProvider.getSystemJavaCompiler()
@@ -185,31 +159,6 @@ class ExistingFormatsPageTest {
                 codec("Endpoint").encodeWithVersion(create("Endpoint", "", "", 50_000, (short) 0), 0));
     }
 
-    @Test
-    void aMetadataRecordStartsWithThreeVarints() throws Exception {
-        var record = new ApiMessageAndVersion(new UnfenceBrokerRecord().setId(1).setEpoch(9), (short) 0);
-        ObjectSerializationCache cache = new ObjectSerializationCache();
-        ByteBuffer value = ByteBuffer.allocate(MetadataRecordSerde.INSTANCE.recordSize(record, cache));
-        MetadataRecordSerde.INSTANCE.write(record, cache, new ByteBufferAccessor(value));
-        value.flip();
-
-        assertEquals(
-                "UnfenceBrokerRecord: unsupported version; the data has version 264 and this reader supports versions 0."
-                        + " Kafka prefixes a record of the metadata log with three unsigned varints, not with an int16:"
-                        + " the frame version (1), the type id (8 for UnfenceBrokerRecord) and the version."
-                        + " Read them with ByteReader.readUnsignedVarint(), and the rest with at(version).read(..)",
-                assertThrows(
-                                UnsupportedVersionException.class,
-                                () -> UnfenceBrokerRecordCodec.INSTANCE.decodeWithVersion(value))
-                        .getMessage());
-        assertEquals(
-                dev.wirecord.kafka.metadata.UnfenceBrokerRecord.builder()
-                        .id(1)
-                        .epoch(9)
-                        .build(),
-                call("decodeMetadata", UnfenceBrokerRecordCodec.INSTANCE, value));
-    }
-
     private static void assertSameBytes(Message kafka, String name, Object... components) throws Exception {
         MessageCodec<Object> codec = codec(name);
         for (int version = codec.versions().lowest(); version <= kafka.highestSupportedVersion(); version++) {
@@ -250,84 +199,6 @@ class ExistingFormatsPageTest {
         assertThrows(UnsupportedVersionException.class, () -> codec.decodeWithVersion(newer));
         assertEquals(value, call("decodeKnownFields", codec, newer));
         assertEquals(5, newer.remaining());
-    }
-
-    @Test
-    void offsetCommitsAndTombstonesAreApplied() throws Exception {
-        Map<Object, Long> offsets = new HashMap<>();
-        call(
-                "apply",
-                MessageUtil.toCoordinatorTypePrefixedByteBuffer(new LegacyOffsetCommitKey()
-                        .setGroup("billing")
-                        .setTopic("orders")
-                        .setPartition(3)),
-                MessageUtil.toVersionPrefixedByteBuffer((short) 0, new LegacyOffsetCommitValue().setOffset(41)),
-                offsets);
-        assertEquals(Map.of(PARTITION, 41L), offsets);
-
-        call(
-                "apply",
-                ByteBuffer.wrap(KEY),
-                MessageUtil.toVersionPrefixedByteBuffer((short) 4, new OffsetCommitValue().setOffset(42)),
-                offsets);
-        call(
-                "apply",
-                MessageUtil.toCoordinatorTypePrefixedByteBuffer(new GroupMetadataKey().setGroup("billing")),
-                null,
-                offsets);
-        assertEquals(Map.of(PARTITION, 42L), offsets);
-
-        call("apply", ByteBuffer.wrap(KEY), null, offsets);
-        assertEquals(Map.of(), offsets);
-    }
-
-    @Test
-    void aKeyStartsWithItsTypeId() throws Exception {
-        assertArrayEquals(KEY, (byte[]) call("encodeKey", OffsetCommitKeyCodec.INSTANCE, PARTITION));
-        assertEquals(
-                "OffsetCommitKey: unsupported version; the data has version 1 and this reader supports versions 0."
-                        + " Kafka prefixes a coordinator key with its type id (1 for OffsetCommitKey), not with its version:"
-                        + " read the int16, and decode the rest with at(0).decode(..)",
-                assertThrows(
-                                UnsupportedVersionException.class,
-                                () -> OffsetCommitKeyCodec.INSTANCE.decodeWithVersion(KEY))
-                        .getMessage());
-    }
-
-    @Test
-    void aLookupByTypeIdNamesTheRecord() {
-        CodecRegistry registry = CodecRegistry.of(new KafkaCodecs());
-        assertEquals(
-                "only requests and responses can be looked up by API key, but the type was coordinator-key."
-                        + " Look up the codec by its record or name, or filter entries();"
-                        + " type id 2 is used by dev.wirecord.kafka.group.GroupMetadataKey",
-                assertThrows(UnknownApiException.class, () -> registry.entry(MessageType.COORDINATOR_KEY, 2))
-                        .getMessage());
-    }
-
-    @Test
-    void aDuplicateOfTheCatalogsMessageKeepsItsApiKeyAndReplacesIt() throws Exception {
-        var own = ServiceLoader.load(CodecProvider.class, listings).stream()
-                .filter(provider -> listings.equals(provider.type().getClassLoader()))
-                .findFirst()
-                .orElseThrow()
-                .get();
-        KafkaCodecs catalog = new KafkaCodecs();
-        String advice = "AddOffsetsToTxnRequest. Both declare the same message: remove one, or use its codec's INSTANCE"
-                + " without a registry. To let one provider replace the codecs of another, write"
-                + " CodecRegistry.of(new dev.wirecord.kafka.KafkaCodecs()).with(new "
-                + own.getClass().getName() + "())"
-                + ". Pass that to registry(...) of the builder of a connection, server, proxy or mock."
-                + " A provider's default name can change when you add a message, so set it with"
-                + " -Awirecord.provider=NAME, with a different qualified name in each module";
-        for (var error : List.of(
-                assertThrows(DuplicateCodecException.class, () -> CodecRegistry.of(own, catalog)),
-                assertThrows(DuplicateCodecException.class, () -> CodecRegistry.of(catalog, own)))) {
-            assertTrue(error.toString().endsWith(advice), error.toString());
-        }
-        assertEquals(
-                codec("AddOffsetsToTxnRequest"),
-                CodecRegistry.of(catalog).with(own).request(25));
     }
 
     @SuppressWarnings("unchecked") // The records exist only at run time.

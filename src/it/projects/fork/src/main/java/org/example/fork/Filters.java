@@ -31,7 +31,7 @@ final class Filters {
         });
         try (MockBroker kafka = MockBroker.builder().registry(registry).start();
                 KafkaProxy proxy = KafkaProxy.builder(kafka.address())
-                        .registry(CodecRegistry.of(new Codecs()))
+                        .registry(registry)
                         .filter(pingingZone)
                         .filter(denySecret)
                         .filter(counting)

@@ -2,7 +2,6 @@ package org.example.fork;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaProxy;
@@ -14,11 +13,10 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
-        CodecRegistry registry = CodecRegistry.of(new KafkaCodecs()).with(new Codecs());
+        CodecRegistry registry = CodecRegistry.loadReplacingCatalog();
         try (MockBroker kafka = MockBroker.builder().registry(registry).start();
-                KafkaProxy proxy = KafkaProxy.builder(kafka.address())
-                        .registry(CodecRegistry.of(new Codecs()))
-                        .start()) {
+                KafkaProxy proxy =
+                        KafkaProxy.builder(kafka.address()).registry(registry).start()) {
             kafka.on(PingRequest.class).answer(request -> new PingResponse(request.number() + 1));
             kafka.on(HeartbeatRequest.class).change((request, response) -> {
                 System.out.println("the mock sees zone " + request.zone() + " and error " + response.errorCode());

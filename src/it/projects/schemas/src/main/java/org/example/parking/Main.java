@@ -3,7 +3,6 @@ package org.example.parking;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.codec.VersionedCodec;
-import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.schema.MessageSchema;
 import java.util.HexFormat;
 import java.util.List;
@@ -16,7 +15,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
-        CodecRegistry registry = CodecRegistry.of(new KafkaCodecs()).with(new Codecs());
+        CodecRegistry registry = CodecRegistry.loadReplacingCatalog();
         OpenGateRequest request = OpenGateRequest.builder()
                 .plates(List.of(OpenGateRequest.Plate.builder().number("B 17").build()))
                 .lane(2)
