@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.mock.ApiErrorException;
 import dev.wirecord.record.Record;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.Records;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +90,24 @@ class PartitionLogTest {
 
         assertEquals(0, append(numbered(0, 0, 2)));
 
+        assertEquals(3, log.endOffset());
+    }
+
+    @Test
+    void deletedBatchesAreGarbageCollectedButTheirRetriesAreStillDetected() throws Exception {
+        append(numbered(0, 0, 2));
+        append(numbered(0, 2, 1));
+        // A read of a single batch returns the stored object, and not a copy.
+        WeakReference<Records> stored =
+                new WeakReference<>(log.read(2, 1000, true, false).orElseThrow().records());
+
+        log.deleteBefore(3);
+
+        Await.until("the garbage collection of the deleted batch", () -> {
+            System.gc();
+            return stored.refersTo(null);
+        });
+        assertEquals(new Append(2, 1, 3), log.append(numbered(0, 2, 1), USUAL, 50));
         assertEquals(3, log.endOffset());
     }
 
