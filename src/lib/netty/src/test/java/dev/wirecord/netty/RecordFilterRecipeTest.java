@@ -2,6 +2,7 @@ package dev.wirecord.netty;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -24,12 +25,17 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
@@ -96,8 +102,8 @@ class RecordFilterRecipeTest extends SocketFixture {
 
     @Test
     void encryptsWithAKeyThatArrivesLater() throws Exception {
-        Function<String, CompletionStage<SecretKey>> keys =
-                user -> supplyAsync(() -> new SecretKeySpec(new byte[16], "AES"), pool);
+        Function<String, CompletionStage<SecretKey>> keys = cached(
+                user -> supplyAsync(() -> new SecretKeySpec(new byte[16], "AES"), pool), TIMEOUT_SECONDS * 1000L);
         // tag::encrypt[]
         Filter encryption = (request, context, next) -> context.lookup(
                         keys.apply(context.principal().orElse("anonymous")))
@@ -126,6 +132,36 @@ class RecordFilterRecipeTest extends SocketFixture {
         assertEquals(List.of("card 1234"), seen);
         assertFalse(
                 String.valueOf(kafka.topic("payments").records().get(0).value()).contains("card"));
+    }
+
+    @Test
+    void theKeyCacheFailsAHangingLookupAndLoadsTheKeyAgain() throws Exception {
+        SecretKey key = new SecretKeySpec(new byte[16], "AES");
+        Queue<CompletableFuture<SecretKey>> loads =
+                new ArrayDeque<>(List.of(new CompletableFuture<>(), CompletableFuture.completedFuture(key)));
+        Function<String, CompletionStage<SecretKey>> keys = cached(user -> loads.remove(), 10);
+
+        CompletableFuture<SecretKey> hanging = keys.apply("alice").toCompletableFuture();
+
+        ExecutionException failure =
+                assertThrows(ExecutionException.class, () -> hanging.get(TIMEOUT_SECONDS, SECONDS));
+        assertInstanceOf(TimeoutException.class, failure.getCause());
+        assertEquals(key, keys.apply("alice").toCompletableFuture().get(TIMEOUT_SECONDS, SECONDS));
+        // No load is left, so this key comes from the cache.
+        assertEquals(key, keys.apply("alice").toCompletableFuture().get(TIMEOUT_SECONDS, SECONDS));
+    }
+
+    private static Function<String, CompletionStage<SecretKey>> cached(
+            Function<String, CompletableFuture<SecretKey>> keyStore, long timeoutMs) {
+        // tag::cache[]
+        Map<String, CompletableFuture<SecretKey>> cache = new ConcurrentHashMap<>();
+        Function<String, CompletionStage<SecretKey>> keys = user -> cache.compute(
+                user,
+                (name, cached) -> cached == null || cached.isCompletedExceptionally()
+                        ? keyStore.apply(name).orTimeout(timeoutMs, MILLISECONDS)
+                        : cached);
+        // end::cache[]
+        return keys;
     }
 
     private static Record encrypt(SecretKey key, Record record) throws GeneralSecurityException {
