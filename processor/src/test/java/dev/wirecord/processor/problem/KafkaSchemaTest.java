@@ -48,12 +48,23 @@ class KafkaSchemaTest {
                 compile(message(header, "double extra, " + components, nested)).contains("[KafkaFieldExtra] extra"));
     }
 
+    @Test
+    void correctListWithTheNameOfAnotherVersionsFieldGetsNoNote() throws IOException {
+        assertEquals(
+                "",
+                compile(message(
+                        "20 DeleteTopicsRequest 1-3 none",
+                        "List<Topic> topics, int timeoutMs",
+                        "record Topic(String name) {}")));
+    }
+
     /** The wrong component is between {@code <<} and {@code >>}. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             20 DeleteTopicsRequest 1-5 4+ | List<String> names, <<Duration timeout>> | | int timeoutMs
             20 DeleteTopicsRequest 1-5 4+ | List<String> names, <<OptionalInt timeout>> | | int timeoutMs
             20 DeleteTopicsRequest 1-5 4+ | <<List<Name> names>>, int timeout | record Name(String name) {} | List<String> topicNames
+            20 DeleteTopicsRequest 1-5 4+ | <<List<Name> topics>>, int timeout | record Name(String name) {} | List<String> topicNames
             20 DeleteTopicsResponse 1-3 none | int a, <<Map<String, Integer> errors>> | | List<DeletableTopicResult> responses
             22 InitProducerIdRequest 3 2+ | Optional<String> a, int b, <<OptionalInt id>>, @(defaultValue = '-1') short c | | @(absent = '-1') OptionalLong producerId
             22 InitProducerIdRequest 3 2+ | Optional<String> a, int b, @(defaultValue = '-1') long c, <<Optional<Short> epoch>> | | @(absent = '-1') Optional<Short> producerEpoch
