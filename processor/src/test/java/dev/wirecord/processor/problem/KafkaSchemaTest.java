@@ -81,6 +81,10 @@ class KafkaSchemaTest {
             12 HeartbeatRequest 0-4 4+ | String a, int b, String c, <<Optional<String> instance>> | | @(versions = '3+') Optional<String> instance
             33 AlterConfigsRequest 0-2 2+ | List<Resource> a, boolean b | record Resource(byte a, String b, <<Map<String, String> c>>) {} | List<AlterableConfig> configs
             18 ApiVersionsResponse 3 3+ | short a, <<Map<Short, Range> b>>, int c | record Range(short min, short max) {} | List<ApiVersion> apiKeys
+            20 DeleteTopicsRequest 4-5 4+ | <<List<Name> names>>, int timeout | record Name(@(entityType = EntityType.TOPIC_NAME) String name) {} | @(entityType = EntityType.TOPIC_NAME) List<String> topicNames
+            22 InitProducerIdRequest 2-3 2+ | Optional<String> a, int b, <<@(entityType = EntityType.PRODUCER_ID, absent = '0') OptionalLong id>>, @(versions = '3+', defaultValue = '-1') short c | | @(versions = '3+', absent = '-1', entityType = EntityType.PRODUCER_ID) OptionalLong producerId
+            3 MetadataResponse 0-1 none | List<Broker> a, <<int controller>>, @SuppressWarnings('wirecord') List<String> b | record Broker(@(entityType = EntityType.BROKER_ID) int a, String b, int c, @(versions = '1+') Optional<String> d) {} | @(versions = '1+', defaultValue = '-1', entityType = EntityType.BROKER_ID, ignorable = true) int controller
+            84 ReadShareGroupStateRequest 0 0+ | <<@(entityType = EntityType.GROUP_ID) List<String> groupId>>, @SuppressWarnings('wirecord') List<String> b | | @(entityType = EntityType.GROUP_ID) String groupId
             18 ApiVersionsResponse 3 3+ | short a, <<Key b>>, int c | record Key(short a, short b, short c) {} | List<Key> apiKeys
             18 ApiVersionsResponse 3 3+ | short a, List<Key> b, int c, <<@(tag = 0) long finalizedFeaturesEpoch>> | record Key(short a, short b, short c) {} | @(versions = '3+', tag = 0, ignorable = true) List<SupportedFeatureKey> supportedFeatures, @(versions = '3+', tag = 1, defaultValue = '-1', ignorable = true) long finalizedFeaturesEpoch
             """)
@@ -109,6 +113,28 @@ class KafkaSchemaTest {
 
         assertEquals(1, ids(log).size(), log);
         assertTrue(log.contains(expected), log);
+    }
+
+    @Test
+    void newRecordKeepsTheEntityTypeOfTheListThatItReplaces() throws IOException {
+        String log = compile(message(
+                "3 MetadataRequest 9 9+",
+                "@(entityType = EntityType.TOPIC_NAME) List<String> topics, boolean a, boolean b, boolean c",
+                ""));
+
+        assertEquals(
+                List.of(expand("record MetadataRequestTopic(@(entityType = EntityType.TOPIC_NAME) String name) {}")),
+                Page.matches("and declare `(.*?)`", log));
+    }
+
+    @Test
+    void missingFieldsGetOnlyTheEntityTypesThatTheMessageUses() throws IOException {
+        String log = compile(message(
+                "24 AddPartitionsToTxnRequest 3-4 3+",
+                "@(versions = '0-3', entityType = EntityType.TRANSACTIONAL_ID) String v3AndBelowTransactionalId",
+                ""));
+
+        assertEquals(List.of("TRANSACTIONAL_ID) String transactionalId"), Page.matches("EntityType\\.(.*?),", log));
     }
 
     @Test
