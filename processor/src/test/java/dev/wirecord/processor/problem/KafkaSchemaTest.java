@@ -281,6 +281,25 @@ class KafkaSchemaTest {
                 ids(compile(file(declaration.replace("%s", annotation)))));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2  | OffsetResponse                  | ListOffsetsResponse
+            2  | KafkaOffsetsResponseV1          | ListOffsetsResponse
+            10 | KafkaGroupCoordinatorResponse   | FindCoordinatorResponse
+            2  | CommitOffsetResponse            |
+            2  | Commit_OffsetResponse           |
+            2  | CommitKafkaOffsetResponse       |
+            10 | ElectGroupCoordinatorResponse   |
+            10 | OffsetResponse                  |
+            """)
+    void formerNameAllowsOnlyThePrefixKafka(int key, String name, String original) throws IOException {
+        String log =
+                compile(file("@KafkaMessage(type = MessageType.RESPONSE, versions = '1', apiKey = %d) record %s() {}"
+                        .formatted(key, name)));
+
+        assertEquals(original == null ? List.of() : List.of(original), Page.matches("Kafka's (\\w+) v1", log));
+    }
+
     @Test
     void theNameThatTheErrorAdvisesIsComparedWithKafkasSchema() throws IOException {
         String request = declaration("18 ApiVersionsRequest 2 none", "long extra", "")
@@ -330,7 +349,7 @@ class KafkaSchemaTest {
     void theManualListsNamesThatAreCompared() throws IOException {
         String table = Page.read("reference/existing-formats.md").text();
         List<String> rows = Page.matches("(?m)^\\| (`.*` \\| \\d+ \\| .*) \\|$", table);
-        assertEquals(4, rows.size());
+        assertEquals(7, rows.size());
         for (String row : rows) {
             String[] cells = row.split(" \\| ", -1);
             for (String name : Page.matches("`(.*?)`", cells[0])) {
