@@ -239,6 +239,26 @@ class KafkaSchemaTest {
     }
 
     @Test
+    void noteForAMissingFieldStatesItsGuess() throws IOException {
+        String response = declaration(
+                "1 FetchResponse 16 12+",
+                "int throttleTimeMs, short errorCode, int sessionId, List<Topic> responses",
+                "record Topic(UUID topicId, List<Partition> partitions) {}"
+                        + " record Partition(short errorCode, int %s, Optional<byte[]> records) {}");
+
+        String guessed = compile(file(response.replace("%s", "partitionId")));
+        String renamed = compile(file(response.replace("%s", "partitionIndex")));
+
+        assertEquals(
+                List.of("partitionId is Kafka's PreferredReadReplica. If a component stands for another field,"
+                        + " first give it that field's name, and compile again."),
+                Page.matches(
+                        "`int partitionIndex` at the start\\. This assumes that (.*?) If the difference", guessed));
+        assertTrue(renamed.contains("in this order: partitionIndex, errorCode, records."), renamed);
+        assertFalse(renamed.contains("assumes"), renamed);
+    }
+
+    @Test
     void aFieldOfOtherVersionsDoesNotStandForTheFieldInItsPosition() throws IOException {
         String log = compile(message(
                 "11 JoinGroupRequest 0 none",
