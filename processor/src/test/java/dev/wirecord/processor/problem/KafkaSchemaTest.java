@@ -259,6 +259,23 @@ class KafkaSchemaTest {
     }
 
     @Test
+    void adviceForANewVersionKeepsTheComponentsOfTheCorrectVersions() throws IOException {
+        String header = "24 AddPartitionsToTxnResponse 0-4 3+";
+        String nested = "record Topic(String topic, List<Partition> partitionErrors) {}"
+                + " record Partition(int partition, short errorCode) {}";
+
+        String log = compile(message(header, "int throttleTimeMs, List<Topic> errors", nested));
+
+        List<String> written = Page.matches("Write `(.*?)`", log);
+        assertEquals(
+                List.of(expand("@(versions = '0-3') List<Input.AddPartitionsToTxnResponse.Topic> errors")), written);
+        String added = Page.matches("Add `(.*?)` after throttleTimeMs", log).get(0);
+        String records = String.join("", Page.matches("and declare `(.*?)`", log));
+        assertEquals(
+                "", compile(message(header, "int throttleTimeMs, " + added + ", " + written.get(0), nested + records)));
+    }
+
+    @Test
     void aFieldOfOtherVersionsDoesNotStandForTheFieldInItsPosition() throws IOException {
         String log = compile(message(
                 "11 JoinGroupRequest 0 none",
