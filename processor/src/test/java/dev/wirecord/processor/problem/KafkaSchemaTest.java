@@ -104,6 +104,9 @@ class KafkaSchemaTest {
             25 AddOffsetsToTxnRequest 3 3+ | String groupId, long pid, short epoch, String txnId | in this order: txnId, pid, epoch, groupId.
             25 AddOffsetsToTxnRequest 3 3+ | String group, long pid, short epoch, String transactionalId | in this order: transactionalId, pid, epoch, group.
             1 FetchRequest 4 none | int replica, int maxBytes, int waitTime, int min, byte level, List<Topic> topics | in this order: replica, waitTime, min, maxBytes, level, topics.
+            39 RenewDelegationTokenResponse 1 none | short error, Instant expiry, int throttle, int throttleTime | [KafkaFieldExtra] throttle is
+            39 RenewDelegationTokenResponse 1 none | short error, Instant expiry, int throttleTimeMS, int throttleTime | [KafkaFieldExtra] throttleTime is
+            38 CreateDelegationTokenResponse 1 none | short a, String b, String c, Instant expiryTimestamp, Instant issueTimestamp, Instant d, String e, byte[] f, int g | in this order: a, b, c, issueTimestamp, expiryTimestamp, d, e, f, g.
             11 JoinGroupRequest 0 none | String a, int rebalanceTimeoutMs, int timeout, String b, String c, Map<String, byte[]> d | [KafkaFieldExtra] rebalanceTimeoutMs is
             21 DeleteRecordsRequest 0-1 none | Map<String, Map<Integer, Integer>> offsets, int timeoutMs | as []struct(string, []struct(int32, int32)), but in Kafka's DeleteRecordsRequest v0, Topics is encoded as []struct(string, []struct(int32, int64)).
             """)
