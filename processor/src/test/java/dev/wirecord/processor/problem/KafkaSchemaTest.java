@@ -340,6 +340,30 @@ class KafkaSchemaTest {
         assertEquals(original == null ? List.of() : List.of(original), Page.matches("Kafka's (\\w+) v1", log));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | METADATA          | 12 | FeatureLevelRecord
+            true  | METADATA          | 21 | ZkMigrationStateRecord
+            true  | COORDINATOR_KEY   | 1  | OffsetCommitKey
+            true  | COORDINATOR_VALUE | 0  | ShareSnapshotValue
+            true  | COORDINATOR_VALUE | 0  | TransactionLogValue
+            false | METADATA          | 13 | FeatureLevelRecord
+            false | METADATA          | 12 | MyFeatureLevelRecord
+            false | METADATA          | 21 | ZkMigrationRecord
+            false | METADATA          | 12 | HeartbeatResponse
+            false | COORDINATOR_VALUE | 1  | OffsetCommitKey
+            """)
+    void storedRecordNeedsKafkasNameTypeAndTypeId(boolean isNoted, String type, int id, String name)
+            throws IOException {
+        String log =
+                compile(file("@KafkaMessage(type = MessageType.%s, apiKey = %d, versions = '0') record %s(double a) {}"
+                        .formatted(type, id, name)));
+
+        assertEquals(
+                isNoted ? List.of(name) : List.of(),
+                Page.matches("Kafka's (\\w+) v0", log).stream().distinct().toList());
+    }
+
     @Test
     void theNameThatTheErrorAdvisesIsComparedWithKafkasSchema() throws IOException {
         String request = declaration("18 ApiVersionsRequest 2 none", "long extra", "")
