@@ -73,7 +73,7 @@ enum Mutation {
         boolean isTagged = component.tag() >= 0;
         boolean isScalar = SCALARS.contains(component.type);
         return switch (this) {
-            case OTHER_TAG, UNTAGGED -> isTagged && record.stream().allMatch(other -> other.tag() <= component.tag());
+            case OTHER_TAG, UNTAGGED -> isTagged;
             case LATER_TAG -> isTagged && versions.lowest() < versions.highest();
             case TAGGED_DEFAULT ->
                 NUMBERS.contains(component.type)

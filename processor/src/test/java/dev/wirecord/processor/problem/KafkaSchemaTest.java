@@ -86,7 +86,7 @@ class KafkaSchemaTest {
             3 MetadataResponse 0-1 none | List<Broker> a, <<int controller>>, @SuppressWarnings('wirecord') List<String> b | record Broker(@(entityType = EntityType.BROKER_ID) int a, String b, int c, @(versions = '1+') Optional<String> d) {} | @(versions = '1+', defaultValue = '-1', entityType = EntityType.BROKER_ID, ignorable = true) int controller
             84 ReadShareGroupStateRequest 0 0+ | <<@(entityType = EntityType.GROUP_ID) List<String> groupId>>, @SuppressWarnings('wirecord') List<String> b | | @(entityType = EntityType.GROUP_ID) String groupId
             18 ApiVersionsResponse 3 3+ | short a, <<Key b>>, int c | record Key(short a, short b, short c) {} | List<Key> apiKeys
-            18 ApiVersionsResponse 3 3+ | short a, List<Key> b, int c, <<@(tag = 0) long finalizedFeaturesEpoch>> | record Key(short a, short b, short c) {} | @(versions = '3+', tag = 0, ignorable = true) List<SupportedFeatureKey> supportedFeatures, @(versions = '3+', tag = 1, defaultValue = '-1', ignorable = true) long finalizedFeaturesEpoch
+            18 ApiVersionsResponse 3 3+ | short a, List<Key> b, int c, <<@(tag = 0) long finalizedFeaturesEpoch>> | record Key(short a, short b, short c) {} | @(versions = '3+', tag = 1, defaultValue = '-1', ignorable = true) long finalizedFeaturesEpoch
             """)
     void theAdvisedComponentClearsTheNote(String header, String components, String nested, String advised)
             throws IOException {

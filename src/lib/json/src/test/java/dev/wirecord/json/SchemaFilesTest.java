@@ -149,6 +149,20 @@ class SchemaFilesTest {
         assertRejected(HEAD + first + field + "\n]}", 3, reason);
     }
 
+    @ParameterizedTest
+    @CsvSource({"response, 18", "metadata, 5", "coordinator-value, 0"})
+    void acceptsTagGapsOnlyBelowTheCustomApiKeys(String type, int apiKey) throws IOException {
+        String schema = """
+                {'name': 'M', 'type': '%s', 'apiKey': %d, 'validVersions': '0', 'flexibleVersions': '0+',
+                 'fields': [{'name': 'A', 'type': 'int8', 'taggedVersions': '0+', 'tag': 2}]}
+                """;
+        Path file = Files.writeString(
+                directory.resolve("M.json"), schema.formatted(type, apiKey).replace('\'', '"'));
+
+        assertEquals(2, SchemaFiles.read(file).fields().get(0).tag());
+        assertRejected(schema.formatted(type, 1000), 2, "must be contiguous from 0, but A has tag 2");
+    }
+
     @Test
     void acceptsTagGapsFrom100Upward() throws IOException {
         Path file = Files.writeString(directory.resolve("M.json"), (HEAD + """
