@@ -279,6 +279,20 @@ class KafkaSchemaTest {
     }
 
     @Test
+    void adviceForOlderVersionsAddsTheirListOnce() throws IOException {
+        String log = compile(message(
+                "20 DeleteTopicsRequest 1-6 4+",
+                "List<Topic> topics, int timeoutMs",
+                "record Topic(Optional<String> name, UUID topicId) {}"));
+
+        assertEquals(
+                List.of(
+                        expand("@(versions = '0-5', ignorable = true) List<String> topicNames"),
+                        expand("@(versions = '6+') List<Input.DeleteTopicsRequest.Topic> topics")),
+                Page.matches("(?:Add|Write) `(.*?)`", log));
+    }
+
+    @Test
     void aFieldOfOtherVersionsDoesNotStandForTheFieldInItsPosition() throws IOException {
         String log = compile(message(
                 "11 JoinGroupRequest 0 none",
