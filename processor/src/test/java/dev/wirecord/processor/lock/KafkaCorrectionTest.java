@@ -48,6 +48,23 @@ class KafkaCorrectionTest extends LockFixture {
     }
 
     @Test
+    void storedRecordIsCorrectedOnlyIfNoValuesAreStored() throws IOException {
+        String name = "shop.FeatureLevelRecord";
+        String attributes = "METADATA, apiKey = 12, versions = \"0\", flexible = \"0+\"";
+        String notes = clean().compile(declare(name, attributes, "String name, int featureLevel"));
+        assertEquals(List.of("short featureLevel"), Page.matches("Write `(.*?)`", notes));
+        JavaFileObject corrected = declare(name, attributes, "String name, short featureLevel");
+
+        String error = clean().compile(corrected);
+        assertEquals(
+                List.of("only if no program has stored values with the old bytes, delete the block of " + name),
+                Page.matches("to satisfy the lock: (.*?) from wire.lock", error));
+
+        Files.writeString(lock(), Files.readString(lock()).replaceFirst("(?s)" + name + ":.*", ""));
+        assertCompiles(clean(), corrected);
+    }
+
+    @Test
     void anotherApiGetsOnlyTheUsualAdvice() throws IOException {
         assertCompiles(clean("-proc:only"), request(26, WRONG));
 
