@@ -84,6 +84,26 @@ class StaleCodecWarningTest {
     }
 
     @Test
+    void aSealedCaseIsComparedOnlyWithItsOwnStruct() throws Exception {
+        // The codes put each smaller struct first. Money is reported only if the larger cases are still checked.
+        String sale = """
+                @KafkaEvent
+                public sealed interface Sale {
+                    @KafkaCode(0) record OrderCreated2(String id) implements Sale {}
+                    @KafkaCode(1) record OrderCreated(String id, String fax) implements Sale {}
+
+                    interface Cash { @KafkaCode(2) record Paid(String id) implements Sale {} }
+                    interface Card { @KafkaCode(3) record Paid(String id, Money fee) implements Sale {} }
+
+                    @KafkaCode(4) @KafkaStruct(name = "Sent2") record Shipped(String id) implements Sale {}
+                    @KafkaCode(5) record Sent(String id, String fax) implements Sale {}
+                }
+                """;
+
+        assertEquals(List.of(SWAP_WARNING), warnings(sale, MONEY, REORDERED));
+    }
+
+    @Test
     void theClassesThatTheManualListsAreSkipped() throws Exception {
         String sale = """
                 @KafkaEvent
