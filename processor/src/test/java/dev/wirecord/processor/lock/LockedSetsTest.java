@@ -23,6 +23,16 @@ class LockedSetsTest extends OrderFixture {
     }
 
     @Test
+    void anIgnorableFieldOfAnUnchangedDraftIsRejectedOnlyWhenTheDraftIsReleased() throws IOException {
+        String element = "record R(int a, @(versions = '1+', ignorable = true) int b) {}";
+        edit(order("0-1", /* isDraft= */ true, "Set<R> r", element));
+        edit(order("0-1", /* isDraft= */ true, "Set<R> r", element));
+
+        assertRejected("[LockSetElement]", clean(), order("0-1", "Set<R> r", element));
+        assertRejected("[LockSetElement]", clean(), order("0-2", /* isDraft= */ true, "Set<R> r", element));
+    }
+
+    @Test
     void aFieldOfANewVersionIsAccepted() throws IOException {
         release(order("0", "Set<R> r", "record R(int a, @(tag = 0) int b) {}"));
         assertLockContains("  R []struct 0+ set\n");
