@@ -105,6 +105,18 @@ class LockFormatTest extends OrderFixture {
     }
 
     @Test
+    void aDefaultWithLineSeparatorsIsReadBackExactly() throws IOException {
+        // All line terminators of Unicode, and the three more that Python's splitlines() has.
+        String separators = "\\n \\13 \\f \\r \\34 \\35 \\36 \\u0085 \\u2028 \\u2029";
+        String component = "@(tag = 0, defaultValue = '%s') String text";
+
+        edit(order("0", component.formatted(separators), ""));
+
+        assertRejected(
+                "[LockFieldChanged]", clean(), order("0", component.formatted(separators.replace("2029", "2028")), ""));
+    }
+
+    @Test
     void aLaterFormatIsAnError() throws IOException {
         release(SOURCE);
         editLock("format 3\n", "format 5\n");
