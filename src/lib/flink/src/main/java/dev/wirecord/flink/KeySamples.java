@@ -1,7 +1,9 @@
 package dev.wirecord.flink;
 
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.explain.ValueReader;
+import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.Versions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -65,6 +67,20 @@ final class KeySamples {
                 return false;
             }
         });
+    }
+
+    /** Returns whether every sample is valid in a schema. This runs no constructor, so it compares only the layout. */
+    boolean fit(MessageSchema schema) {
+        try {
+            for (Sample sample : samples) {
+                ByteBuffer bytes = ByteBuffer.wrap(sample.bytes());
+                int version = bytes.getShort();
+                ValueReader.read(schema, version, bytes);
+            }
+            return true;
+        } catch (KafkaCodecException e) {
+            return false;
+        }
     }
 
     /** Returns whether the codec adds a tag to a sample that it rewrites, as for a new primitive of an event by name. */

@@ -1,0 +1,7 @@
+package org.example.delivery;
+
+import dev.wirecord.annotation.*;
+import java.time.*;
+
+@KafkaValue
+public record Day(LocalDate value) {}

@@ -1,0 +1,355 @@
+package dev.wirecord.api;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.flink.WirecordTypeInfo;
+import dev.wirecord.json.WirecordJson;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.apache.flink.api.common.serialization.SerializerConfigImpl;
+import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
+import org.apache.flink.core.memory.DataInputDeserializer;
+import org.apache.flink.runtime.state.StateSerializerProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Checks times with {@code type = UINT16} or {@code UINT32} in a nullable struct. One release wrote them as an int32 or
+ * int64 (wide) and an earlier one with the unsigned type (narrow), but both locked the unsigned type. {@code
+ * released/README.md} describes their files.
+ */
+class ReleasedUnsignedTimesTest {
+
+    private static final Path WIDE = Compilation.RELEASED.resolve("unsigned");
+    private static final Path NARROW = Compilation.RELEASED.resolve("unsigned-narrow");
+    private static final String PACKAGE = "org.example.delivery.";
+    private static final String DUE = "@KafkaField(type = WireType.UINT16) LocalDate due";
+
+    /** The Kafka type of each {@code Value} in the corrected lock, by block. */
+    private static final String CORRECTED_TYPES = String.join(
+            " ",
+            "Delivery: int32",
+            "Invoice: uint16 uint16 uint16 uint32",
+            "Lease: int64 int64 int32 int32",
+            "Lease: int64 int64 int32 int32 int32",
+            "Visit: int64 uint16 int32 int32",
+            "VisitView: int64 uint16 int32");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void recompiledCodecsKeepTheStoredValuesAndFlinkState() throws Exception {
+        Project project = new Project(WIDE);
+
+        try (URLClassLoader loader = project.load("-Awirecord.lock.mode=check")) {
+            Map<?, ?> examples = examples(loader);
+            assertEquals(5, examples.size());
+            for (Map.Entry<?, ?> example : examples.entrySet()) {
+                String name = example.getKey().toString();
+                assertKeepsValue(stored(WIDE, name), example.getValue().getClass(), example.getValue());
+                // Flink does not write the draft version.
+                if (name.endsWith("-v1")) {
+                    assertEquals(
+                            example.getValue(),
+                            restore(WIDE, name, example.getValue().getClass()));
+                }
+            }
+        }
+    }
+
+    @Test
+    void updateModeCorrectsOnlyTheTypesThatWereNotWritten() throws IOException {
+        Project project = new Project(WIDE);
+        String released = Files.readString(project.lock);
+
+        String notes = project.check("-Awirecord.lock.base=" + project.base);
+
+        String corrected = Files.readString(project.lock);
+        assertEquals(CORRECTED_TYPES, valueTypes(corrected));
+        assertEquals(withoutValueTypes(released), withoutValueTypes(corrected));
+        assertFalse(notes.contains("[Lock"), notes);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"check", "compare", "strict"})
+    void readOnlyModesAcceptTheReleasedAndTheCorrectedLockWithTheReleasedBase(String mode) throws IOException {
+        Project project = new Project(WIDE);
+        String[] options = {"-Awirecord.lock.mode=" + mode, "-Awirecord.lock.base=" + project.base};
+
+        String notes = project.check(options);
+        assertEquals(Files.readString(WIDE.resolve("wire.lock")), Files.readString(project.lock));
+        project.check();
+        notes += project.check(options);
+
+        assertFalse(notes.contains("[Lock"), notes);
+    }
+
+    @Test
+    @Tag("slow")
+    void typeCanBeRemovedOnceTheCorrectedLockIsMerged() throws Exception {
+        Project project = new Project(WIDE);
+        project.check();
+        project.edit("Delivery", DUE, "LocalDate due");
+        String[] strict = {"-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + project.base};
+
+        assertError("[LockBaseChanged]", project.errors(strict));
+
+        Files.writeString(project.base, Files.readString(project.lock));
+        try (URLClassLoader loader = project.load(strict)) {
+            Object delivery = Objects.requireNonNull(examples(loader).get("delivery-v1"));
+            assertKeepsValue(stored(WIDE, "delivery-v1"), delivery.getClass(), delivery);
+            assertEquals(delivery, restore(WIDE, "delivery-v1", delivery.getClass()));
+        }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Integer count                       | LocalDate count
+            Day billed                          | LocalDate billed
+            , adapter = Week.class) Week period | ) LocalDate period
+            """)
+    void aNumberWrapperOrAdapterCannotBecomeATimeThatIgnoresItsType(String released, String edited) throws Exception {
+        Project project = new Project(WIDE);
+        Files.delete(project.sources.resolve("Examples.java"));
+        project.edit("Invoice", released, edited);
+
+        assertError("[LockFieldChanged]", project.errors());
+
+        Files.delete(project.lock);
+        try (URLClassLoader loader = project.load()) {
+            Class<?> invoice = loader.loadClass(PACKAGE + "Invoice");
+            String message = assertThrows(IllegalStateException.class, () -> restore(WIDE, "invoice-v1", invoice))
+                    .getMessage();
+            assertTrue(message.contains("{uint16} in the state, but flexible {int32} in the record"), message);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aCopyAcceptsTheCorrectedExportWithAndWithoutItsType() throws IOException {
+        Project project = new Project(WIDE);
+        Path export = directory.resolve("export");
+        project.check("-Awirecord.export=" + export);
+        project.schemas = export;
+
+        String visit = Files.readString(export.resolve("Visit.json"));
+        assertEquals(List.of("int64", "int32", "uint16"), matches("\"Value\", \"type\": \"(\\w+)\"", visit));
+        assertTrue(visit.contains(" removed=Moved.Value;int32;"), visit);
+        project.check();
+
+        project.edit("VisitView", "@KafkaField(type = WireType.UINT32) ", "");
+        project.edit("VisitView", "@KafkaField(type = WireType.UINT16) LocalDate", "LocalDate");
+        project.check();
+    }
+
+    @Test
+    @Tag("slow")
+    void aCopyWithARetiredTimeAcceptsTheCorrectedExport() throws IOException {
+        Project project = new Project(WIDE);
+        Files.delete(project.lock);
+        Path export = directory.resolve("export");
+        project.check("-Awirecord.export=" + export);
+        project.schemas = export;
+        Files.delete(project.lock);
+
+        Files.writeString(project.sources.resolve("VisitView.java"), """
+                package org.example.delivery;
+
+                import dev.wirecord.annotation.*;
+
+                @KafkaEvent(byName = true, copyOf = "Visit.json")
+                record VisitView() {
+                    @KafkaRetired record Retired(@KafkaField(type = WireType.UINT32) java.time.LocalTime at) {}
+                }
+                """);
+
+        project.check();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"Day booked, LocalDate booked", "LocalDate moved, LocalTime moved"})
+    void aCopyThatWouldMisreadTheOriginalIsRejected(String released, String edited) throws IOException {
+        Project project = new Project(WIDE);
+        String type = edited.startsWith("LocalTime") ? "UINT32) " : "UINT16) ";
+        project.edit("VisitView", "UINT16) " + released, type + edited);
+
+        assertError("[CopyType]", project.errors());
+    }
+
+    @Test
+    @Tag("slow")
+    void aWrapperReadsTheNarrowValuesAndFlinkState() throws Exception {
+        Project project = new Project(NARROW);
+        Files.copy(WIDE.resolve("src/org/example/delivery/Day.java"), project.sources.resolve("Day.java"));
+        project.edit("Delivery", "LocalDate due", "Day due");
+        project.edit("Examples", "LocalDate.of(2024, 10, 4)", "new Day(LocalDate.of(2024, 10, 4))");
+
+        try (URLClassLoader loader = project.load("-Awirecord.lock.base=" + project.base)) {
+            for (String name : List.of("delivery-v1", "undated-v1")) {
+                Object delivery = Objects.requireNonNull(examples(loader).get(name));
+                assertKeepsValue(stored(NARROW, name), delivery.getClass(), delivery);
+                assertEquals(delivery, restore(NARROW, name, delivery.getClass()));
+            }
+        }
+        assertEquals("Delivery: uint16", valueTypes(Files.readString(project.lock)));
+    }
+
+    @Test
+    @Tag("slow")
+    void narrowFlinkStateWithoutATimeIsRestoredByTheUnchangedRecord() throws Exception {
+        try (URLClassLoader loader = new Project(NARROW).load("-Awirecord.lock.mode=check")) {
+            Object undated = Objects.requireNonNull(examples(loader).get("undated-v1"));
+
+            assertEquals(undated, restore(NARROW, "undated-v1", undated.getClass()));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aRetiredFieldKeepsItsTypeAndSkipsNarrowValues() throws Exception {
+        Project project = new Project(NARROW);
+
+        assertSkipsRetired(project, NARROW, DUE.replace(")", ", after = \"\")"));
+    }
+
+    @Test
+    @Tag("slow")
+    void aRetiredFieldWithoutItsTypeSkipsWideValues() throws Exception {
+        Project project = new Project(NARROW);
+        project.check();
+
+        assertSkipsRetired(project, WIDE, "@KafkaField(after = \"\") LocalDate due");
+    }
+
+    private static void assertSkipsRetired(Project project, Path release, String component) throws Exception {
+        Files.delete(project.sources.resolve("Examples.java"));
+        project.edit("Delivery", DUE + ", String id) {", "String id) { @KafkaRetired record Old(" + component + ") {}");
+
+        try (URLClassLoader loader = project.load()) {
+            MessageCodec<?> codec = CodecRegistry.codecOf(loader.loadClass(PACKAGE + "Delivery"));
+            assertEquals(
+                    "Delivery[id=d-17]",
+                    codec.decodeWithVersion(stored(release, "delivery-v1")).toString());
+        }
+    }
+
+    private static <T> void assertKeepsValue(byte[] stored, Class<T> type, Object expected) {
+        MessageCodec<T> codec = CodecRegistry.codecOf(type);
+        int version = stored[1];
+        WirecordJson<T> json = WirecordJson.of(codec);
+
+        assertEquals(expected, codec.decodeWithVersion(stored));
+        assertArrayEquals(stored, codec.encodeWithVersion(type.cast(expected), version));
+        assertEquals(expected, json.fromJson(json.toJson(type.cast(expected), version), version));
+    }
+
+    /** Reads a value from Flink state as the heap backend does, and asserts that the state needs no migration. */
+    private static <T> T restore(Path release, String name, Class<T> type) throws IOException {
+        DataInputDeserializer in =
+                new DataInputDeserializer(Files.readAllBytes(release.resolve("state/" + name + ".bin")));
+        StateSerializerProvider<T> provider = StateSerializerProvider.fromPreviousSerializerSnapshot(
+                TypeSerializerSnapshot.<T>readVersionedSnapshot(in, type.getClassLoader()));
+        T value = provider.previousSchemaSerializer().deserialize(in);
+        assertTrue(provider.registerNewSerializerForRestoredState(
+                        WirecordTypeInfo.of(type).createSerializer(new SerializerConfigImpl()))
+                .isCompatibleAsIs());
+        return value;
+    }
+
+    private static byte[] stored(Path release, String name) throws IOException {
+        return Files.readAllBytes(release.resolve("values/" + name + ".bin"));
+    }
+
+    private static Map<?, ?> examples(ClassLoader loader) throws ReflectiveOperationException {
+        return (Map<?, ?>)
+                loader.loadClass(PACKAGE + "Examples").getField("VALUES").get(null);
+    }
+
+    private static String valueTypes(String lock) {
+        return String.join(" ", matches("(?m)(?:^org.example.delivery.| Value )(\\S+)", lock));
+    }
+
+    private static String withoutValueTypes(String lock) {
+        return lock.replaceAll(" (Value|hash) \\S+", "");
+    }
+
+    private static List<String> matches(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    private static void assertError(String id, String errors) {
+        assertTrue(errors.contains("error: " + id), errors);
+    }
+
+    /** A copy of the sources of a release, with its lock as both the lock and the base. */
+    private final class Project {
+
+        private final Path sources = directory.resolve("sources");
+        private final Path lock = directory.resolve("wire.lock");
+        private final Path base = directory.resolve("base.lock");
+        private Path schemas = WIDE.resolve("schemas").toAbsolutePath();
+
+        Project(Path release) throws IOException {
+            Compilation.sources(release.resolve("src/org/example/delivery"), sources);
+            Files.copy(release.resolve("wire.lock"), lock);
+            Files.copy(lock, base);
+        }
+
+        void edit(String type, String from, String to) throws IOException {
+            Path file = sources.resolve(type + ".java");
+            // One line, so that the formatter's line breaks do not matter.
+            String source = Files.readString(file).replaceAll("\\s+", " ");
+            assertTrue(source.contains(from), source);
+            Files.writeString(file, source.replace(from, to));
+        }
+
+        URLClassLoader load(String... options) throws IOException {
+            return Compilation.loader(Compilation.compile(sources, build(), with(options)));
+        }
+
+        /** Runs only the processor, which must succeed, and returns its notes. */
+        String check(String... options) throws IOException {
+            return Compilation.notes(sources, build(), with(options, "-proc:only"));
+        }
+
+        String errors(String... options) throws IOException {
+            return Compilation.errors(sources, build(), with(options, "-proc:only"));
+        }
+
+        private Path build() throws IOException {
+            return Files.createTempDirectory(directory, "build");
+        }
+
+        private String[] with(String[] options, String... more) {
+            List<String> all = new ArrayList<>(List.of("-Awirecord.lock=" + lock, "-Awirecord.schemas=" + schemas));
+            all.addAll(List.of(options));
+            all.addAll(List.of(more));
+            return all.toArray(String[]::new);
+        }
+    }
+}
