@@ -72,6 +72,7 @@ final class ByName {
             copy.absent = Optional.empty();
             copy.after = Optional.empty();
             copy.mapKey = false;
+            copy.flexible = Optional.empty();
         });
     }
 

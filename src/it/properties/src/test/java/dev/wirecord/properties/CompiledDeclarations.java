@@ -1,5 +1,7 @@
 package dev.wirecord.properties;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.google.testing.compile.Compilation;
 import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.codec.CodecProvider;
@@ -17,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 
 /** Compiles declarations into two jars: first their library types without the processor, then the rest with it. */
@@ -27,42 +30,76 @@ final class CompiledDeclarations {
 
     static final String PROVIDER_OPTION = "-Awirecord.provider=" + PROVIDER;
 
+    private static final String LIBRARY_JAR = "library.jar";
     private static final String CLASS_OUTPUT = "/CLASS_OUTPUT/";
 
     private CompiledDeclarations() {}
 
+    /** Compiles declarations as records, like {@link #compileLocked}. */
+    static URLClassLoader compile(List<Declaration> declarations, Path folder) throws IOException {
+        return compileLocked(declarations.stream().map(DeclarationSource::new).toList(), folder);
+    }
+
     /**
-     * Returns a loader for the classes, whose jars are in a new directory within {@code folder}.
+     * Compiles under a new wire lock, and asserts that a second build accepts that lock and leaves it unchanged. Returns a
+     * loader for the classes, whose jars are in a new directory within {@code folder}.
      *
      * @throws AssertionError if there is an error or a warning
      */
-    static URLClassLoader compile(List<Declaration> declarations, Path folder) throws IOException {
-        return compileSources(declarations.stream().map(DeclarationSource::new).toList(), folder, PROVIDER_OPTION);
-    }
+    static URLClassLoader compileLocked(List<DeclarationSource> sources, Path folder) throws IOException {
+        Path directory = Files.createTempDirectory(folder, "jars");
+        Path lock = directory.resolve("wire.lock");
+        String lockOption = "-Awirecord.lock=" + lock;
+        URLClassLoader loader = compileInto(directory, sources, PROVIDER_OPTION, lockOption);
+        String written = Files.readString(lock);
 
-    /** Compiles events with classes, under a new wire lock, without which they would get a warning. */
-    static URLClassLoader compileClasses(List<DeclarationSource> sources, Path folder) throws IOException {
-        Path lock = Files.createTempDirectory(folder, "lock").resolve("wire.lock");
-        return compileSources(sources, folder, PROVIDER_OPTION, "-Awirecord.lock=" + lock);
+        Compilation second = Compilations.compile(
+                directory.resolve(LIBRARY_JAR),
+                files(sources, /* isLibrary= */ false),
+                PROVIDER_OPTION,
+                lockOption,
+                "-proc:only");
+
+        assertSucceeded(second);
+        assertEquals(
+                List.of(),
+                second.notes().stream()
+                        .map(Object::toString)
+                        .filter(note -> note.contains("[Lock"))
+                        .toList());
+        assertEquals(written, Files.readString(lock));
+        return loader;
     }
 
     static URLClassLoader compileSources(List<DeclarationSource> sources, Path folder, String... options)
             throws IOException {
+        return compileInto(Files.createTempDirectory(folder, "jars"), sources, options);
+    }
+
+    private static URLClassLoader compileInto(Path directory, List<DeclarationSource> sources, String... options)
+            throws IOException {
+        List<JavaFileObject> library = files(sources, /* isLibrary= */ true);
         // javac needs at least one source file.
-        List<JavaFileObject> library =
-                new ArrayList<>(List.of(JavaFileObjects.forSourceString("Empty", "class Empty {}")));
-        List<JavaFileObject> program = new ArrayList<>();
-        for (DeclarationSource source : sources) {
-            source.files()
-                    .forEach((name, text) -> (name.location() == Location.LIBRARY ? library : program)
-                            .add(JavaFileObjects.forSourceString(name.canonicalName(), text)));
-        }
-        Path directory = Files.createTempDirectory(folder, "jars");
-        Path libraryJar = jar(Compilations.compileLibrary(library), directory.resolve("library.jar"));
-        Path programJar = jar(Compilations.compile(libraryJar, program, options), directory.resolve("program.jar"));
+        library.add(JavaFileObjects.forSourceString("Empty", "class Empty {}"));
+        Path libraryJar = jar(Compilations.compileLibrary(library), directory.resolve(LIBRARY_JAR));
+        Path programJar = jar(
+                Compilations.compile(libraryJar, files(sources, /* isLibrary= */ false), options),
+                directory.resolve("program.jar"));
         return new URLClassLoader(
                 new URL[] {libraryJar.toUri().toURL(), programJar.toUri().toURL()},
                 CompiledDeclarations.class.getClassLoader());
+    }
+
+    private static List<JavaFileObject> files(List<DeclarationSource> sources, boolean isLibrary) {
+        List<JavaFileObject> files = new ArrayList<>();
+        for (DeclarationSource source : sources) {
+            source.files().forEach((name, text) -> {
+                if ((name.location() == Location.LIBRARY) == isLibrary) {
+                    files.add(JavaFileObjects.forSourceString(name.canonicalName(), text));
+                }
+            });
+        }
+        return files;
     }
 
     /** Returns the codec that the generated provider lists for the declaration. */
@@ -83,12 +120,7 @@ final class CompiledDeclarations {
      * @throws AssertionError if the compilation failed
      */
     static Path jar(Compilation compilation, Path jar) throws IOException {
-        if (compilation.status() == Compilation.Status.FAILURE) {
-            throw new AssertionError(compilation.diagnostics().stream()
-                    .limit(5)
-                    .map(Object::toString)
-                    .collect(Collectors.joining("\n")));
-        }
+        assertSucceeded(compilation);
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
             for (JavaFileObject file : compilation.generatedFiles()) {
                 String path = file.toUri().getPath();
@@ -101,5 +133,15 @@ final class CompiledDeclarations {
             }
         }
         return jar;
+    }
+
+    private static void assertSucceeded(Compilation compilation) {
+        if (compilation.status() == Compilation.Status.FAILURE) {
+            throw new AssertionError(compilation.diagnostics().stream()
+                    .filter(diagnostic -> diagnostic.getKind() != Diagnostic.Kind.NOTE)
+                    .limit(5)
+                    .map(Object::toString)
+                    .collect(Collectors.joining("\n")));
+        }
     }
 }

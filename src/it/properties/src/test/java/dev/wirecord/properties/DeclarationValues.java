@@ -56,6 +56,10 @@ final class DeclarationValues {
     }
 
     Object next(JavaType type) {
+        return next(type, /* isUnsigned= */ false);
+    }
+
+    private Object next(JavaType type, boolean isUnsigned) {
         if (type instanceof Struct struct) {
             List<Object> components = new ArrayList<>();
             struct.fields().forEach(field -> components.add(next(field)));
@@ -65,7 +69,7 @@ final class DeclarationValues {
             return next(pick(random, union.cases()));
         }
         if (type instanceof Wrapper wrapper) {
-            return objects.wrap(wrapper, next(wrapper.inner()));
+            return objects.wrap(wrapper, next(wrapper.inner(), isUnsigned));
         }
         if (type instanceof EnumType enumType) {
             return objects.constant(enumType, pick(random, enumType.constants()));
@@ -78,18 +82,21 @@ final class DeclarationValues {
                     : objects.fromLeaf(open, pick(random, open.known().constants()));
         }
         if (type instanceof Boxed || type instanceof TimeAdapter) {
-            return objects.fromLeaf(type, next(type.unwrapped()));
+            return objects.fromLeaf(type, next(type.unwrapped(), isUnsigned));
         }
         if (type instanceof MapType map) {
             Map<Object, Object> entries = new LinkedHashMap<>();
-            distinct(map.key()).forEach(key -> entries.put(key, next(map.value())));
+            distinct(map.key(), isUnsigned).forEach(key -> entries.put(key, next(map.value())));
             return entries;
         }
-        return type instanceof Container container ? container(container) : ((Scalar) type).next(random);
+        if (type instanceof Container container) {
+            return container(container, isUnsigned);
+        }
+        return isUnsigned ? ((Scalar) type).nextUnsigned(random) : ((Scalar) type).next(random);
     }
 
     private Object next(Field field) {
-        Object value = next(field.type());
+        Object value = next(field.type(), field.isUnsigned());
         boolean isKept =
                 field.versions().contains(version) || (field.ignorable() && extras.contains(Extra.IGNORABLE_VALUES));
         // Defaults are frequent, because tagged fields omit them.
@@ -110,23 +117,23 @@ final class DeclarationValues {
                 field.type() instanceof Container optional ? objects.container(optional, List.of(reserved)) : reserved);
     }
 
-    private Object container(Container container) {
+    private Object container(Container container, boolean isUnsigned) {
         if (container.kind() == Kind.SET) {
-            return objects.container(container, distinct(container.element()));
+            return objects.container(container, distinct(container.element(), isUnsigned));
         }
         List<Object> elements = new ArrayList<>();
         for (int i = random.nextInt(container.isOptional() ? 2 : 4); i > 0; i--) {
-            elements.add(next(container.element()));
+            elements.add(next(container.element(), isUnsigned));
         }
         return objects.container(container, elements);
     }
 
     /** Returns elements with different encodings. They have no extras, without which two of them could be equal. */
-    private List<Object> distinct(JavaType type) {
+    private List<Object> distinct(JavaType type, boolean isUnsigned) {
         DeclarationValues exact = new DeclarationValues(objects, declaration, version, random.nextLong(), Set.of());
         Map<String, Object> elements = new LinkedHashMap<>();
         for (int i = random.nextInt(4); i > 0; i--) {
-            Object element = exact.next(type);
+            Object element = exact.next(type, isUnsigned);
             elements.putIfAbsent(DeepText.of(element), element);
         }
         return List.copyOf(elements.values());

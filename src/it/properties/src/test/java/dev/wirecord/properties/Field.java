@@ -12,6 +12,8 @@ import java.util.function.Consumer;
  * @param defaultValue a value of a {@link Scalar}, the name of an enum constant, or {@link Default#NULL}
  * @param after for an untagged retired field, the component before it, or an empty string if it is the first
  * @param absent the wire value of null or of an empty optional, as a value of a {@link Scalar} or as an enum code
+ * @param isUnsigned whether a time, an enum or another type that is encoded as an int or long has the unsigned type
+ * @param flexible the {@code flexible} attribute
  */
 record Field(
         String component,
@@ -25,7 +27,9 @@ record Field(
         Optional<Object> absent,
         boolean ignorable,
         boolean mapKey,
-        Optional<String> after) {
+        Optional<String> after,
+        boolean isUnsigned,
+        Optional<Versions> flexible) {
 
     /** Stands for {@code defaultValue = "null"}. */
     enum Default {
@@ -46,6 +50,8 @@ record Field(
         boolean ignorable;
         boolean mapKey;
         Optional<String> after;
+        boolean isUnsigned;
+        Optional<Versions> flexible;
 
         private Copy(Field field) {
             component = field.component;
@@ -60,6 +66,8 @@ record Field(
             ignorable = field.ignorable;
             mapKey = field.mapKey;
             after = field.after;
+            isUnsigned = field.isUnsigned;
+            flexible = field.flexible;
         }
 
         private Field toField() {
@@ -75,7 +83,9 @@ record Field(
                     absent,
                     ignorable,
                     mapKey,
-                    after);
+                    after,
+                    isUnsigned,
+                    flexible);
         }
     }
 
@@ -92,6 +102,8 @@ record Field(
                 Optional.empty(),
                 Optional.empty(),
                 false,
+                false,
+                Optional.empty(),
                 false,
                 Optional.empty());
     }

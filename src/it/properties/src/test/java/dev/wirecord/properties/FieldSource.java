@@ -32,6 +32,10 @@ final class FieldSource {
             field.defaultValue().ifPresent(value -> addText(true, "defaultValue", text(value)));
         }
         field.absent().ifPresent(value -> addText(true, "absent", text(value)));
+        field.flexible().ifPresent(range -> addText(true, "flexible", range));
+        if (field.isUnsigned()) {
+            add(true, "type", TypeRules.unsignedType(field.type()).orElseThrow());
+        }
         add(field.ignorable(), "ignorable", true);
         add(field.mapKey(), "mapKey", true);
         TypeRules.arguments(field.type()).forEach(type -> {

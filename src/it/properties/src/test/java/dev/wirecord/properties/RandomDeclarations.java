@@ -53,6 +53,7 @@ final class RandomDeclarations {
                 : random.nextInt(4) == 0 ? Versions.NONE : Versions.from(random.nextInt(versions.highest() + 1));
         Struct body = new RandomTypes(random, names, flexible, isEvent, size)
                 .struct(names.message(), new RandomTypes.Site(Location.MESSAGE_PACKAGE, versions, 0));
-        return new Declaration(body, apiKey, versions, flexible, isEvent, /* isDraft= */ false);
+        boolean isDraft = !size.isEdited() && random.nextInt(3) == 0;
+        return new Declaration(body, apiKey, versions, flexible, isEvent, isDraft);
     }
 }

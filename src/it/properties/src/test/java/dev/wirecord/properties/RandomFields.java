@@ -55,6 +55,31 @@ final class RandomFields {
         }));
     }
 
+    /** Gives some of the fields an unsigned {@code type}, their own {@code flexible}, or a {@code nullable} that ends early. */
+    void varyEncodings() {
+        fields.replaceAll(field -> field.with(copy -> {
+            if (TypeRules.unsignedType(field.type()).isPresent() && oneIn(2)) {
+                JavaType leaf = field.presentType().unwrapped();
+                copy.isUnsigned = true;
+                copy.defaultValue = field.defaultValue()
+                        .map(value -> value != Field.Default.NULL && leaf instanceof Scalar scalar
+                                ? scalar.nextUnsigned(random)
+                                : value);
+                copy.absent = field.absent()
+                        .map(value -> leaf instanceof Scalar scalar ? scalar.nextUnsigned(random) : 0xffff);
+            }
+            if (TypeRules.hasOwnLength(field.type()) && field.tag() < 0 && oneIn(2)) {
+                copy.flexible = Optional.of(oneIn(2) ? Versions.NONE : flexible.intersect(Versions.from(version())));
+            } else if (oneIn(10)) {
+                copy.flexible = Optional.of(flexible);
+            }
+            Versions nullable = field.nullable().intersect(field.versions()).intersect(site.versions());
+            if (!nullable.isNone() && field.tag() < 0 && !field.isNullByDefault() && oneIn(2)) {
+                copy.nullable = Versions.range(nullable.lowest(), nullable.lowest());
+            }
+        }));
+    }
+
     /** Adds a field that is in all versions and has no attributes of its own. */
     void addPlain(JavaType type) {
         addNamed(Field.of("", type));

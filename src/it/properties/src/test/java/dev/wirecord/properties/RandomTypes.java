@@ -38,10 +38,15 @@ final class RandomTypes {
         }
     }
 
-    /** The limits of a message: the number of its fields, and the depth beyond which types have no parts. */
-    record Size(int maxFields, int maxDepth) {
-        static final Size SMALL = new Size(3, 2);
-        static final Size LARGE = new Size(8, 4);
+    /**
+     * The limits of a message: the number of its fields, and the depth beyond which types have no parts.
+     *
+     * @param isEdited whether tests edit the message. It then starts without a draft and without {@linkplain
+     *     RandomFields#varyEncodings varied encodings}, which the edits do not handle
+     */
+    record Size(int maxFields, int maxDepth, boolean isEdited) {
+        static final Size SMALL = new Size(3, 2, true);
+        static final Size LARGE = new Size(8, 4, false);
     }
 
     private final Random random;
@@ -69,6 +74,9 @@ final class RandomTypes {
             if (site.depth() == 0) {
                 field.type().walk().filter(Declared.class::isInstance).forEach(each -> reusable.add((Declared) each));
             }
+        }
+        if (!size.isEdited()) {
+            fields.varyEncodings();
         }
         List<Field> retired = fields.all().stream()
                 .filter(field -> field.isAlwaysTagged() && random.nextInt(4) == 0)

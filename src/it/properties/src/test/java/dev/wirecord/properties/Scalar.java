@@ -100,6 +100,20 @@ enum Scalar implements JavaType {
         return values.apply(random);
     }
 
+    /** Returns a value that the {@linkplain TypeRules#unsignedType unsigned type} holds exactly. */
+    Object nextUnsigned(Random random) {
+        long number = (long) UINT32.next(random);
+        return switch (this) {
+            case INT -> (int) number & 0xffff;
+            case DATE -> LocalDate.ofEpochDay(number & 0xffff);
+            case LONG -> number;
+            case INSTANT -> Instant.ofEpochMilli(number);
+            case DURATION -> Duration.ofMillis(number);
+            case TIME -> LocalTime.ofNanoOfDay(number);
+            default -> throw new IllegalStateException(this + " has no unsigned type");
+        };
+    }
+
     /** Returns the attribute of {@code @KafkaField} that selects this mapping of the class, or an empty string. */
     String attribute() {
         return switch (this) {
@@ -140,7 +154,8 @@ enum Scalar implements JavaType {
     }
 
     private static String text(Random random) {
-        List<String> pieces = List.of("a", "in.", "ä", "Ａ", "𝄞", "\"", "\\", "\n", "$L", "*/", "x".repeat(130));
+        List<String> pieces =
+                List.of("a", "in.", "ä", "Ａ", "𝄞", "\"", "\\", "\n\u0085\u2028", "$L", "*/", "x".repeat(130));
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(4); i > 0; i--) {
             text.append(pick(random, pieces));

@@ -1,5 +1,6 @@
 package dev.wirecord.properties;
 
+import dev.wirecord.annotation.WireType;
 import dev.wirecord.properties.JavaType.Container;
 import dev.wirecord.properties.JavaType.Container.Kind;
 import dev.wirecord.properties.JavaType.EnumType;
@@ -12,6 +13,7 @@ import dev.wirecord.properties.Scalar.Wire;
 import dev.wirecord.schema.Versions;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The combinations of types that the manual allows. They are stated here independently of the processor. */
@@ -101,6 +103,38 @@ final class TypeRules {
                 && !arguments.containsAll(List.of(Scalar.STRING, Scalar.LONG_TEXT))
                 && !(hasWireType && arguments.stream().anyMatch(MapType.class::isInstance))
                 && (type == Scalar.RECORDS || !arguments.contains(Scalar.RECORDS));
+    }
+
+    /** Returns the unsigned {@code type} that a field can have, unless its Java type already needs that attribute. */
+    static Optional<WireType> unsignedType(JavaType type) {
+        JavaType leaf = element(type);
+        if (leaf instanceof EnumType enumType) {
+            boolean fits = enumType.width().equals("int")
+                    && !enumType.codes().isEmpty()
+                    && enumType.codes().stream().allMatch(code -> code >= 0);
+            return fits ? Optional.of(WireType.UINT16) : Optional.empty();
+        }
+        if (leaf == Scalar.INT || leaf == Scalar.DATE) {
+            return Optional.of(WireType.UINT16);
+        }
+        return Stream.of(Scalar.LONG, Scalar.INSTANT, Scalar.DURATION, Scalar.TIME)
+                        .anyMatch(leaf::equals)
+                ? Optional.of(WireType.UINT32)
+                : Optional.empty();
+    }
+
+    /** Returns the type inside all containers, wrappers and adapters. */
+    private static JavaType element(JavaType type) {
+        return type.unwrapped() instanceof Container container ? element(container.element()) : type.unwrapped();
+    }
+
+    /** Returns whether the type is a single string or bytes, whose {@code flexible} can differ from the message's. */
+    static boolean hasOwnLength(JavaType type) {
+        JavaType leaf = (isOptional(type) ? type.parts().get(0) : type).unwrapped();
+        return (leaf instanceof EnumType enumType && enumType.codes().isEmpty())
+                || (leaf instanceof Scalar scalar
+                        && scalar != Scalar.RECORDS
+                        && (scalar.wire == Wire.STRING || scalar.wire == Wire.BYTES));
     }
 
     static boolean isWrappable(JavaType type) {

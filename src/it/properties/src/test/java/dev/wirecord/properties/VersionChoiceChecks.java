@@ -31,7 +31,8 @@ record VersionChoiceChecks<T>(MessageCodec<T> codec, Declaration declaration, Ja
             Object value = new DeclarationValues(objects, declaration, version, random.nextLong(), extras)
                     .next(declaration.body());
             int lowest = random.nextBoolean() ? all.lowest() : random.nextInt(all.lowest(), all.highest() + 1);
-            Versions range = random.nextBoolean()
+            // An open range excludes the draft, and so cannot start at it.
+            Versions range = random.nextBoolean() && lowest <= declaration.highestStable()
                     ? Versions.from(lowest)
                     : Versions.range(lowest, random.nextInt(lowest, all.highest() + 1));
             check(codec.recordType().cast(value), range);
@@ -41,7 +42,8 @@ record VersionChoiceChecks<T>(MessageCodec<T> codec, Declaration declaration, Ja
     private void check(T value, Versions range) {
         ToIntFunction<T> choice = codec.lowestVersionIn(range);
         String description = " for " + DeepText.of(value) + " in " + range;
-        Optional<Integer> expected = trial(value, range.intersect(declaration.versions()));
+        Optional<Integer> expected =
+                trial(value, range.isOpen() ? Versions.range(range.lowest(), declaration.highestStable()) : range);
         if (expected.isEmpty()) {
             assertThrows(
                     KafkaCodecException.class,
