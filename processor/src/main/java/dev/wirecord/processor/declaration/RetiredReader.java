@@ -22,6 +22,9 @@ final class RetiredReader {
     }
 
     List<FieldDeclaration> read(TypeElement record) {
+        if (context.omitsRetired()) {
+            return List.of();
+        }
         return ElementFilter.typesIn(record.getEnclosedElements()).stream()
                 .filter(nested -> context.annotation(nested, KafkaRetired.class).isPresent())
                 .flatMap(nested -> RecordElements.components(nested).stream()
