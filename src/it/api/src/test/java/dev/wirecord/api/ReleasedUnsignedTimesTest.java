@@ -15,6 +15,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -186,15 +187,82 @@ class ReleasedUnsignedTimesTest {
         project.check();
     }
 
+    @Test
     @Tag("slow")
-    @ParameterizedTest
-    @CsvSource({"Day booked, LocalDate booked", "LocalDate moved, LocalTime moved"})
-    void aCopyThatWouldMisreadTheOriginalIsRejected(String released, String edited) throws IOException {
+    void aCopyWithAnotherKindOfTimeIsRejected() throws IOException {
         Project project = new Project(WIDE);
-        String type = edited.startsWith("LocalTime") ? "UINT32) " : "UINT16) ";
-        project.edit("VisitView", "UINT16) " + released, type + edited);
+        project.edit("VisitView", "UINT16) LocalDate moved", "UINT32) LocalTime moved");
 
         assertError("[CopyType]", project.errors());
+    }
+
+    /** An old export is the same for a wrapper around the time, which is narrow, and one around its optional. */
+    @Test
+    @Tag("slow")
+    void aCopyWithoutTheWrapperOfTheOriginalGetsANote() throws IOException {
+        Project project = new Project(WIDE);
+        assertFalse(project.check().contains("[CopyUnsignedTime]"));
+        Files.delete(project.lock);
+        project.edit("VisitView", "Day booked", "LocalDate booked");
+
+        assertEquals(List.of("booked"), matches("\\[CopyUnsignedTime] (\\w+)", project.check()));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Retired a           | uint16
+            Retired a, Shared b | int32
+            Shared b, Retired a | int32
+            """)
+    void aStructKeepsItsTypeOnlyIfAllOfItsUsesAreRetired(String components, String expected) throws IOException {
+        Project project = new Project(NARROW);
+        Files.delete(project.lock);
+        Files.delete(project.sources.resolve("Examples.java"));
+        Files.writeString(project.sources.resolve("Delivery.java"), """
+                package org.example.delivery;
+                import dev.wirecord.annotation.*;
+                import java.time.LocalDate;
+                @KafkaEvent record Delivery(%s) {
+                    record Shared(%s) {}
+                    record Retired() { @KafkaRetired record Old(@KafkaField(after = "") Shared old) {} }
+                }
+                """.formatted(components, DUE));
+        project.check();
+
+        assertEquals(
+                List.of(expected),
+                matches(" Value (\\S+)", Files.readString(project.lock)).stream()
+                        .filter(type -> type.contains("int"))
+                        .distinct()
+                        .toList());
+    }
+
+    @Test
+    @Tag("slow")
+    void aRetiredStructKeepsItsTypeAndSkipsNarrowValues() throws Exception {
+        Project project = new Project(NARROW);
+        Files.delete(project.lock);
+        Files.delete(project.sources.resolve("Examples.java"));
+        Files.writeString(project.sources.resolve("Delivery.java"), """
+                package org.example.delivery;
+                import dev.wirecord.annotation.*;
+                import java.time.LocalDate;
+                @KafkaEvent record Delivery() {
+                    record Released(%s, String id) {}
+                    @KafkaRetired record Old(@KafkaField(after = "", nullable = "none") Released old) {}
+                }
+                """.formatted(DUE));
+        byte[] released = stored(NARROW, "delivery-v1");
+
+        try (URLClassLoader loader = project.load()) {
+            // The released body is now a struct, which the empty tag section of the event follows.
+            assertEquals(
+                    "Delivery[]",
+                    CodecRegistry.codecOf(loader.loadClass(PACKAGE + "Delivery"))
+                            .decodeWithVersion(Arrays.copyOf(released, released.length + 1))
+                            .toString());
+        }
     }
 
     @Test
