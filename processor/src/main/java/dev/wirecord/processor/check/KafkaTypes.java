@@ -62,7 +62,11 @@ final class KafkaTypes {
 
     /** The Java type as people write it, without packages. */
     static String named(FieldDeclaration field) {
-        return field.type().name().withoutAnnotations().toString().replaceAll("\\b[a-z]\\w*\\.", "");
+        return withoutPackages(field.type().name().withoutAnnotations().toString());
+    }
+
+    static String withoutPackages(String javaType) {
+        return javaType.replaceAll("\\b[a-z]\\w*\\.", "");
     }
 
     /** The Java type in the words of a sentence: {@code an int}, {@code a List<String>}. */

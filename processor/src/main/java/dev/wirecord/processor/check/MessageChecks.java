@@ -19,6 +19,7 @@ public final class MessageChecks {
             new FlexibleOverrideCheck(),
             new TagCheck(),
             new RetiredCheck(),
+            new UnsignedTimeCheck(),
             new NullabilityCheck(),
             new DefaultCheck(),
             new EntityDefaultCheck(),
@@ -42,7 +43,7 @@ public final class MessageChecks {
         VersionSyntaxCheck.check(struct, null, diagnostics);
         NameCheck.check(struct, diagnostics);
         FieldTypeCheck.check(struct, false, diagnostics);
-
+        UnsignedTimeCheck.check(struct, diagnostics);
         NullabilityCheck.check(struct, diagnostics);
         DefaultCheck.check(struct, diagnostics);
     }

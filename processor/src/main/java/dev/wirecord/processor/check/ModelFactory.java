@@ -7,6 +7,7 @@ import dev.wirecord.logical.SourceFacts;
 import dev.wirecord.processor.conversion.DirectStruct;
 import dev.wirecord.processor.conversion.JdkConversion;
 import dev.wirecord.processor.conversion.Plain;
+import dev.wirecord.processor.conversion.StructOptional;
 import dev.wirecord.processor.conversion.WrapperComponents;
 import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
@@ -37,7 +38,14 @@ import org.jspecify.annotations.Nullable;
 /** Turns a declaration in which no check found a problem into the model. */
 public final class ModelFactory {
 
-    private final Map<StructDeclaration, StructModel> structs = new HashMap<>();
+    /** A struct, and whether it is used inside a retired field, where it can have another schema. */
+    private record Use(StructDeclaration struct, boolean isRetired) {}
+
+    private final Map<Use, StructModel> structs = new HashMap<>();
+
+    private final StructDeclaration root;
+
+    private final RetiredStructs retiredStructs;
 
     /** Null where no message is known. */
     private final StructVersions reached;
@@ -46,7 +54,9 @@ public final class ModelFactory {
 
     private final boolean isByName;
 
-    private ModelFactory(StructVersions reached, boolean isData, boolean isByName) {
+    private ModelFactory(StructDeclaration root, StructVersions reached, boolean isData, boolean isByName) {
+        this.root = root;
+        this.retiredStructs = new RetiredStructs(root);
         this.isByName = isByName;
         this.reached = reached;
         this.isData = isData;
@@ -55,8 +65,8 @@ public final class ModelFactory {
     /** The model of a message. */
     public static MessageModel message(MessageDeclaration message) {
         boolean isData = message.type().value() == MessageType.DATA;
-        StructModel body = new ModelFactory(new StructVersions(message), isData, message.isByName())
-                .structModel(message.body(), null);
+        StructModel body =
+                new ModelFactory(message.body(), new StructVersions(message), isData, message.isByName()).rootModel();
         Versions versions = Versions.parse(message.versions().value());
         Versions draft = draft(message, versions);
         MessageSchema schema = new MessageSchema(
@@ -107,25 +117,37 @@ public final class ModelFactory {
 
     /** The model of a record that occurs in messages. */
     public static StructModel struct(StructDeclaration struct) {
-        return new ModelFactory(null, /* isData= */ false, /* isByName= */ false).structModel(struct, null);
+        return new ModelFactory(struct, null, /* isData= */ false, /* isByName= */ false).rootModel();
     }
 
-    private StructModel structModel(StructDeclaration struct, @Nullable DirectStruct direct) {
-        StructModel known = structs.get(struct);
+    private StructModel rootModel() {
+        return structModel(new Use(root, /* isRetired= */ false), null);
+    }
+
+    private StructModel structModel(Use use, @Nullable DirectStruct direct) {
+        StructModel known = structs.get(use);
         if (known == null) {
-            known = newStructModel(struct, direct);
-            structs.put(struct, known);
+            StructDeclaration struct = use.struct();
+            known = newStructModel(use, struct.name().value(), direct);
+            if (use.isRetired() && retiredStructs.isAlsoLive(struct)) {
+                StructModel live = structModel(new Use(struct, /* isRetired= */ false), direct);
+                known = known.equals(live) ? live : newStructModel(use, retiredStructs.claimName(struct), direct);
+            }
+            structs.put(use, known);
         }
         return known;
     }
 
-    private StructModel newStructModel(StructDeclaration struct, @Nullable DirectStruct direct) {
+    private StructModel newStructModel(Use use, String name, @Nullable DirectStruct direct) {
+        StructDeclaration struct = use.struct();
+        // Users have stored these bytes, so the schema must follow the codec.
+        boolean ignoresType = !use.isRetired() && direct instanceof StructOptional optional && optional.ignoresType();
         List<FieldModel> fields = new ArrayList<>();
         for (FieldDeclaration field : struct.fields()) {
-            fields.add(fieldModel(field, struct));
+            fields.add(fieldModel(field, ignoresType ? field.type().scalar() : KafkaTypes.scalar(field), use));
         }
         StructSchema schema = new StructSchema(
-                struct.name().value(),
+                name,
                 Versions.parse(struct.versions().value()),
                 fields.stream().map(FieldModel::schema).toList());
         List<String> components =
@@ -147,11 +169,14 @@ public final class ModelFactory {
                 direct);
     }
 
-    private FieldModel fieldModel(FieldDeclaration field, StructDeclaration owner) {
+    private FieldModel fieldModel(FieldDeclaration field, ScalarType scalar, Use use) {
+        StructDeclaration owner = use.struct();
+        boolean isRetired = owner.retired().contains(field);
         StructModel struct = field.struct() == null
                 ? null
-                : structModel(field.struct(), DirectStruct.in(field.type().conversion()));
-        ScalarType scalar = KafkaTypes.scalar(field);
+                : structModel(
+                        new Use(field.struct(), use.isRetired() || isRetired),
+                        DirectStruct.in(field.type().conversion()));
         FieldType single = struct == null ? scalar : struct.schema();
         FieldType type = KafkaTypes.isArray(field) ? new ArrayType(single) : single;
         Carrier element = field.type().carrier() == Carrier.LIST ? field.type().element() : KafkaTypes.carrier(field);
@@ -166,10 +191,12 @@ public final class ModelFactory {
                 KafkaTypes.carrier(field),
                 element,
                 struct,
-                owner.retired().contains(field),
+                isRetired,
                 isData && !isImported && rejectsNull(field, schema) && hasEnded(schema, owner),
                 owner.isSealedEvent(),
-                field.required() == null ? null : fieldModel(field.declared(), owner));
+                field.required() == null
+                        ? null
+                        : fieldModel(field.declared(), KafkaTypes.scalar(field.declared()), use));
     }
 
     private static boolean rejectsNull(FieldDeclaration field, FieldSchema schema) {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The records of a message. */
 public final class Structs {
@@ -21,8 +22,18 @@ public final class Structs {
 
     /** Returns a record and every record in it, each once. */
     static List<StructDeclaration> of(StructDeclaration outermost) {
+        return reachable(outermost, StructDeclaration::fields);
+    }
+
+    /** Returns a record and the records that its codec reads and writes, without those that only retired fields use. */
+    static List<StructDeclaration> live(StructDeclaration outermost) {
+        return reachable(outermost, StructDeclaration::components);
+    }
+
+    private static List<StructDeclaration> reachable(
+            StructDeclaration outermost, Function<StructDeclaration, List<FieldDeclaration>> fields) {
         Set<StructDeclaration> structs = new LinkedHashSet<>();
-        collect(outermost, structs);
+        collect(outermost, fields, structs);
         return new ArrayList<>(structs);
     }
 
@@ -33,11 +44,14 @@ public final class Structs {
                 .toList();
     }
 
-    private static void collect(StructDeclaration struct, Set<StructDeclaration> into) {
+    private static void collect(
+            StructDeclaration struct,
+            Function<StructDeclaration, List<FieldDeclaration>> fields,
+            Set<StructDeclaration> into) {
         if (into.add(struct)) {
-            for (FieldDeclaration field : struct.fields()) {
+            for (FieldDeclaration field : fields.apply(struct)) {
                 if (field.struct() != null) {
-                    collect(field.struct(), into);
+                    collect(field.struct(), fields, into);
                 }
             }
         }

@@ -112,13 +112,6 @@ public final class DeclarationReader {
         return Set.copyOf(structs.keySet());
     }
 
-    /** Reads the root without its retired fields at any depth, and returns the records that remain. */
-    Set<TypeElement> readWithoutRetired() {
-        context.omitRetired();
-        readStruct();
-        return records();
-    }
-
     /** Reads a type with {@code @KafkaMessage} or {@code @KafkaEvent}. */
     public MessageDeclaration readMessage() {
         if (context.isEvent() && context.annotation(root, KafkaMessage.class).isPresent()) {

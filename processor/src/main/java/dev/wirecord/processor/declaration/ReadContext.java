@@ -1,6 +1,5 @@
 package dev.wirecord.processor.declaration;
 
-import dev.wirecord.annotation.KafkaRetired;
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Problem;
@@ -8,11 +7,9 @@ import dev.wirecord.processor.diagnostic.ProblemType;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +31,6 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
-import org.jspecify.annotations.Nullable;
 
 /** The state that the readers of one message share. */
 final class ReadContext {
@@ -52,14 +48,10 @@ final class ReadContext {
     private final boolean isByName;
     private final Deque<Element> path = new ArrayDeque<>();
     private final List<Unresolved> unresolved = new ArrayList<>();
-    private final Predicate<Element> isCompiled;
-    private boolean omitsRetired;
-    private @Nullable Set<TypeElement> recordsWithoutRetired;
 
     ReadContext(
             Elements elements, Types types, Diagnostics diagnostics, TypeElement root, Predicate<Element> isCompiled) {
         this.bundles = new JsonBundles(isCompiled);
-        this.isCompiled = isCompiled;
         this.types = types;
         this.elements = elements;
         this.diagnostics = diagnostics;
@@ -185,46 +177,6 @@ final class ReadContext {
     /** Returns the structs, fields and adapter methods that are being read, or were when an exception was thrown. */
     List<Element> path() {
         return List.copyOf(path);
-    }
-
-    /** Makes the readers ignore retired fields. */
-    void omitRetired() {
-        omitsRetired = true;
-    }
-
-    boolean omitsRetired() {
-        return omitsRetired;
-    }
-
-    /** Returns whether a field of the current struct is retired, or only retired fields of the message use that struct. */
-    boolean isOnlyRetired(Element field) {
-        if (isRetired(field)) {
-            return true;
-        }
-        List<Element> inside = new ArrayList<>();
-        for (Iterator<Element> outward = path.descendingIterator(); outward.hasNext(); ) {
-            Element each = outward.next();
-            if (isRetired(each)) {
-                return Collections.disjoint(inside, recordsWithoutRetired());
-            }
-            inside.add(each);
-        }
-        return false;
-    }
-
-    private boolean isRetired(Element member) {
-        return !(member instanceof TypeElement)
-                && member.getEnclosingElement() instanceof TypeElement owner
-                && annotation(owner, KafkaRetired.class).isPresent();
-    }
-
-    /** Reads the message once more, because each struct is read only at its first use, which can be a retired field. */
-    private Set<TypeElement> recordsWithoutRetired() {
-        if (recordsWithoutRetired == null) {
-            recordsWithoutRetired =
-                    new DeclarationReader(elements, types, new Diagnostics(), root, isCompiled).readWithoutRetired();
-        }
-        return recordsWithoutRetired;
     }
 
     List<Unresolved> unresolved() {

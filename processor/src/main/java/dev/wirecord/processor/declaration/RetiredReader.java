@@ -22,9 +22,6 @@ final class RetiredReader {
     }
 
     List<FieldDeclaration> read(TypeElement record) {
-        if (context.omitsRetired()) {
-            return List.of();
-        }
         return ElementFilter.typesIn(record.getEnclosedElements()).stream()
                 .filter(nested -> context.annotation(nested, KafkaRetired.class).isPresent())
                 .flatMap(nested -> RecordElements.components(nested).stream()

@@ -48,7 +48,7 @@ final class IgnoredTypes {
         if (struct == null) {
             return field.fields();
         }
-        if (!StructOptional.ignoresType(now.conversion())) {
+        if (!isWide(now)) {
             return correct(field.fields(), struct.schemaFields(), isByName);
         }
         // The wrappers of this declaration are around the optional. Any other was around the time.
@@ -56,6 +56,13 @@ final class IgnoredTypes {
                 field,
                 AdapterNames.wrappers(now.conversion()),
                 struct.fields().get(0).conversion().logicalType().kind()::equals);
+    }
+
+    /** Returns whether the schema has int32 or int64 for an unsigned time, which it does not inside a retired field. */
+    private static boolean isWide(FieldModel field) {
+        return StructOptional.ignoresType(field.conversion())
+                && WRITTEN_TYPES.containsValue(
+                        field.struct().fields().get(0).scalar().kafkaName());
     }
 
     /** Corrects a removed field from its lines alone, because no release with events by name wrote the unsigned type. */

@@ -8,10 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.explain.FieldValues;
+import dev.wirecord.explain.ValueReader;
 import dev.wirecord.flink.WirecordTypeInfo;
 import dev.wirecord.json.WirecordJson;
 import java.io.IOException;
 import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +43,7 @@ class ReleasedUnsignedTimesTest {
 
     private static final Path WIDE = Compilation.RELEASED.resolve("unsigned");
     private static final Path NARROW = Compilation.RELEASED.resolve("unsigned-narrow");
+    private static final Path RETIRED = Compilation.RELEASED.resolve("unsigned-retired");
     private static final String PACKAGE = "org.example.delivery.";
     private static final String DUE = "@KafkaField(type = WireType.UINT16) LocalDate due";
 
@@ -208,14 +212,79 @@ class ReleasedUnsignedTimesTest {
         assertEquals(List.of("booked"), matches("\\[CopyUnsignedTime] (\\w+)", project.check()));
     }
 
+    @Test
+    void aSharedStructIsNarrowInItsRetiredFieldsAndWideInItsLiveOne() throws Exception {
+        Project project = new Project(RETIRED);
+
+        try (URLClassLoader loader = project.load("-Awirecord.lock.base=" + project.base)) {
+            assertReadsRoutes(loader, loader.loadClass(PACKAGE + "Route"));
+        }
+
+        assertEquals("Route: uint16 uint16 int32", valueTypes(Files.readString(project.lock)));
+        project.check("-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + project.base);
+    }
+
+    @Test
+    @Tag("slow")
+    void aRetiredFieldWithItsOwnRecordsAndAWrapperKeepsItsBytesAndGetsNoNote() throws Exception {
+        Project project = new Project(RETIRED);
+        assertEquals(
+                List.of("Retired.first", "Retired.planned"),
+                matches("\\[RetiredUnsignedTime] .+ `due` in (\\S+),", project.check()));
+        Files.copy(WIDE.resolve("src/org/example/delivery/Day.java"), project.sources.resolve("Day.java"));
+        project.edit("Route", "Stop first", "OldStop first");
+        project.edit("Route", "<Leg> planned) {}", """
+                <OldLeg> planned) {}
+                record OldStop(@KafkaField(type = WireType.UINT16) Day due, Place place) {}
+                record OldLeg(OldStop to) {}
+                """);
+
+        assertFalse(project.check().contains("[RetiredUnsignedTime]"));
+        try (URLClassLoader loader = project.load()) {
+            assertReadsRoutes(loader, loader.loadClass(PACKAGE + "Route"));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theRetiredStructsGetUnusedNamesInAnExportThatCanBeImported() throws IOException {
+        Project project = new Project(RETIRED);
+        project.edit(
+                "Route", "public record Place", "@KafkaStruct(name = \"StopRetiredCollection\") public record Place");
+        Path export = directory.resolve("export");
+        project.check("-Awirecord.export=" + export);
+
+        assertEquals(
+                List.of(
+                        "DueValue",
+                        "DueValueRetired",
+                        "Leg",
+                        "LegRetired",
+                        "Stop",
+                        "StopRetired2",
+                        "StopRetiredCollection"),
+                matches("\"type\": \"(?:\\[])?([A-Z]\\w+)", Files.readString(export.resolve("Route.json"))).stream()
+                        .distinct()
+                        .sorted()
+                        .toList());
+        project.schemas = export;
+        Files.writeString(
+                project.sources.resolve("package-info.java"),
+                "@dev.wirecord.annotation.KafkaSchemas package imported;");
+        project.check();
+        assertEquals(
+                List.of("uint16", "uint16", "int32", "uint16", "uint16", "int32"),
+                matches(" Value (\\S+)", Files.readString(project.lock)));
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Retired a           | uint16
-            Retired a, Shared b | int32
-            Shared b, Retired a | int32
+            Retired a, Shared b | uint16 int32
+            Shared b, Retired a | int32 uint16
             """)
-    void aStructKeepsItsTypeOnlyIfAllOfItsUsesAreRetired(String components, String expected) throws IOException {
+    void aStructKeepsItsTypeInRetiredFieldsInAnyOrder(String components, String expected) throws IOException {
         Project project = new Project(NARROW);
         Files.delete(project.lock);
         Files.delete(project.sources.resolve("Examples.java"));
@@ -230,12 +299,30 @@ class ReleasedUnsignedTimesTest {
                 """.formatted(components, DUE));
         project.check();
 
-        assertEquals(
-                List.of(expected),
-                matches(" Value (\\S+)", Files.readString(project.lock)).stream()
-                        .filter(type -> type.contains("int"))
-                        .distinct()
-                        .toList());
+        assertEquals("Delivery: " + expected, valueTypes(Files.readString(project.lock)));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"after = \"\"", "tag = 0"})
+    void theCorrectedLockRejectsATimeThatIsRetiredWithItsType(String place) throws IOException {
+        Project project = new Project(NARROW);
+        Files.delete(project.lock);
+        Files.delete(project.sources.resolve("Examples.java"));
+        String live = place.startsWith("tag") ? DUE.replace(")", ", " + place + ")") : DUE;
+        project.edit("Delivery", DUE, live);
+        project.check();
+        project.edit(
+                "Delivery",
+                live + ", String id) {",
+                "String id) { @KafkaRetired record Old(" + DUE.replace(")", ", " + place + ")") + ") {}");
+
+        String errors = project.errors();
+
+        assertError("[LockFieldChanged]", errors);
+        assertTrue(errors.contains("[RetiredUnsignedTime]"), errors);
+        project.edit("Delivery", "type = WireType.UINT16, ", "");
+        project.check();
     }
 
     @Test
@@ -308,6 +395,18 @@ class ReleasedUnsignedTimesTest {
         project.check();
 
         assertSkipsRetired(project, WIDE, "@KafkaField(after = \"\") LocalDate due");
+    }
+
+    private static <T> void assertReadsRoutes(ClassLoader loader, Class<T> route) throws Exception {
+        MessageCodec<T> codec = CodecRegistry.codecOf(route);
+        byte[] narrow = stored(RETIRED, "narrow-v1");
+        FieldValues fields = ValueReader.read(codec.schema(), 1, ByteBuffer.wrap(narrow, 2, narrow.length - 2));
+        Object wide = Objects.requireNonNull(examples(loader).get("wide-v1"));
+
+        assertEquals(examples(loader).get("narrow-v1"), codec.decodeWithVersion(narrow));
+        assertEquals("r-17", fields.get("Id"));
+        assertKeepsValue(stored(RETIRED, "wide-v1"), route, wide);
+        assertEquals(wide, restore(RETIRED, "wide-v1", route));
     }
 
     private static void assertSkipsRetired(Project project, Path release, String component) throws Exception {
