@@ -1,8 +1,6 @@
-package dev.wirecord.jmh;
+package dev.wirecord.jmh.batch;
 
 import dev.wirecord.record.Compression;
-import dev.wirecord.record.Record;
-import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordBatchBuilder;
 import dev.wirecord.record.RecordHeader;
 import dev.wirecord.record.Records;
@@ -18,13 +16,16 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.openjdk.jmh.infra.Blackhole;
 
-/** Builds and reads the same batch with either library. Each record has a key, a JSON value and two headers. */
-final class BatchSides {
+/**
+ * Builds the same batches with either library. Each record has a key, a JSON value and two headers. Successive batches have
+ * different records, and start again after {@link #RECORDS} of them.
+ */
+final class BatchWriters {
+
+    static final int RECORDS = 1_000;
 
     private static final long TIME = 1_700_000_000_000L;
-    private static final int RECORDS = 1_000;
     private static final List<String> EVENTS = List.of("view", "search", "purchase", "login");
     private static final List<String> COUNTRIES = List.of("de", "fr", "it", "us", "jp");
 
@@ -36,8 +37,11 @@ final class BatchSides {
     private final ByteBuffer buffer = ByteBuffer.allocate(400 * RECORDS);
     private final Compression ours;
     private final org.apache.kafka.common.compress.Compression kafka;
+    private final int batchRecords;
+    private int next;
 
-    BatchSides(String compression) {
+    BatchWriters(String compression, int batchRecords) {
+        this.batchRecords = batchRecords;
         ours = Compression.valueOf(compression);
         kafka = org.apache.kafka.common.compress.Compression.of(CompressionType.valueOf(compression))
                 .build();
@@ -72,10 +76,11 @@ final class BatchSides {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Builds the batch in a reused buffer, as {@link #buildKafka} does. */
+    /** Builds the next batch in a reused buffer, as {@link #buildKafka} does. */
     Records buildOurs() {
         builder.compression(ours);
-        for (int i = 0; i < RECORDS; i++) {
+        int first = nextBatch();
+        for (int i = first; i < first + batchRecords; i++) {
             builder.append(TIME + i, keys[i], values[i], headers.get(i));
         }
         return builder.buildView();
@@ -84,49 +89,17 @@ final class BatchSides {
     MemoryRecords buildKafka() {
         buffer.clear();
         MemoryRecordsBuilder batch = MemoryRecords.builder(buffer, kafka, TimestampType.CREATE_TIME, 0L);
-        for (int i = 0; i < RECORDS; i++) {
+        int first = nextBatch();
+        for (int i = first; i < first + batchRecords; i++) {
             batch.append(TIME + i, keys[i], values[i], kafkaHeaders[i]);
         }
         return batch.build();
     }
 
-    static byte[] bytes(ByteBuffer batch) {
-        byte[] bytes = new byte[batch.remaining()];
-        batch.get(bytes);
-        return bytes;
-    }
-
-    /** Passes on the key, the value and the headers of each record, and returns a checksum of the rest. */
-    static long readOurs(byte[] bytes, Blackhole sink) {
-        long sum = 0;
-        for (RecordBatch batch : Records.of(bytes)) {
-            for (Record record : batch) {
-                sink.consume(record.key());
-                sink.consume(record.value());
-                for (RecordHeader header : record.headers()) {
-                    sink.consume(header.value());
-                    sum += header.key().length();
-                }
-                sum += record.offset() + record.timestamp();
-            }
-        }
-        return sum;
-    }
-
-    /** Reads as {@link #readOurs} does. */
-    static long readKafka(byte[] bytes, Blackhole sink) {
-        long sum = 0;
-        for (var batch : MemoryRecords.readableRecords(ByteBuffer.wrap(bytes)).batches()) {
-            for (var record : batch) {
-                sink.consume(record.key());
-                sink.consume(record.value());
-                for (Header header : record.headers()) {
-                    sink.consume(header.value());
-                    sum += header.key().length();
-                }
-                sum += record.offset() + record.timestamp();
-            }
-        }
-        return sum;
+    /** Returns the index of the next batch's first record. */
+    private int nextBatch() {
+        int first = next + batchRecords > RECORDS ? 0 : next;
+        next = first + batchRecords;
+        return first;
     }
 }
