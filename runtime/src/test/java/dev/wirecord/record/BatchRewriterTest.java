@@ -1,10 +1,10 @@
 package dev.wirecord.record;
 
+import static dev.wirecord.ReferenceBytes.concat;
 import static dev.wirecord.record.Batches.utf8;
 import static dev.wirecord.record.CompressedBatches.MIB;
 import static dev.wirecord.record.CompressedBatches.RECORD;
 import static dev.wirecord.record.CompressedBatches.batch;
-import static dev.wirecord.record.CompressedBatches.concat;
 import static dev.wirecord.record.CompressedBatches.zeros;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

@@ -41,13 +41,6 @@ final class CompressedBatches {
         return out.toByteArray();
     }
 
-    static byte[] concat(byte[] first, byte[] second) {
-        return ByteBuffer.allocate(first.length + second.length)
-                .put(first)
-                .put(second)
-                .array();
-    }
-
     /** One record with a value of zeros. */
     static Records zeros(Compression compression, int size) {
         return new RecordBatchBuilder()

@@ -2,9 +2,9 @@ package dev.wirecord.record;
 
 import static dev.wirecord.Hex.bytesOf;
 import static dev.wirecord.Hex.hex;
+import static dev.wirecord.ReferenceBytes.concat;
 import static dev.wirecord.record.Batches.utf8;
 import static dev.wirecord.record.CompressedBatches.MIB;
-import static dev.wirecord.record.CompressedBatches.concat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
