@@ -10,6 +10,10 @@ import java.io.InputStream;
  */
 abstract class BlockInput extends InputStream {
 
+    static final SpareBuffers SPARE = new SpareBuffers();
+
+    private static final byte[] NO_BLOCK = {};
+
     /** The compressed bytes. */
     final byte[] bytes;
 
@@ -17,7 +21,7 @@ abstract class BlockInput extends InputStream {
     private int at;
 
     /** A block that is larger than the caller's buffer, and the part that has not been returned yet. */
-    private byte[] block = new byte[0];
+    private byte[] block = NO_BLOCK;
 
     private int from;
     private int to;
@@ -33,6 +37,19 @@ abstract class BlockInput extends InputStream {
 
     /** Decompresses that block into {@code target}, which has room for it, and returns how many bytes it has. */
     abstract int decompress(byte[] target, int offset) throws IOException;
+
+    /**
+     * Decompresses that block into a buffer that is smaller than {@link #nextBlock} returned, and returns its size. Returns -1
+     * if that fails, or if the format states the exact size.
+     */
+    int tryDecompress(byte[] target) {
+        return -1;
+    }
+
+    /** Returns the size of the buffer to allocate for that block, which {@link #decompress} does not exceed afterwards. */
+    int bufferSize(int maxSize) {
+        return maxSize;
+    }
 
     /** How many compressed bytes are left. */
     final int left() {
@@ -62,11 +79,8 @@ abstract class BlockInput extends InputStream {
                     return size;
                 }
             } else {
-                if (block.length < most) {
-                    block = new byte[most];
-                }
+                to = decompressToBlock(most);
                 from = 0;
-                to = decompress(block, 0);
             }
         }
         int copied = Math.min(length, to - from);
@@ -75,9 +89,31 @@ abstract class BlockInput extends InputStream {
         return copied;
     }
 
+    private int decompressToBlock(int maxSize) throws IOException {
+        if (block.length == 0) {
+            block = SPARE.take();
+        }
+        if (block.length < maxSize) {
+            int size = tryDecompress(block);
+            if (size >= 0) {
+                return size;
+            }
+            int needed = bufferSize(maxSize);
+            block = block.length < needed ? new byte[needed] : block;
+        }
+        return decompress(block, 0);
+    }
+
     @Override
     public int read() throws IOException {
         byte[] one = new byte[1];
         return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public void close() {
+        SPARE.give(block);
+        block = NO_BLOCK;
+        from = to;
     }
 }

@@ -16,6 +16,7 @@ final class Lz4Codec implements Codec {
 
     private final LZ4Factory lz4 = LZ4Factory.fastestInstance();
     private final XXHashFactory hashes = XXHashFactory.fastestInstance();
+    private final boolean clearsTarget = Lz4Block.leaksTarget(lz4.safeDecompressor());
     private final boolean headerChecked;
 
     /**
@@ -30,7 +31,8 @@ final class Lz4Codec implements Codec {
 
     @Override
     public InputStream decompress(byte[] bytes, int offset, int length) throws IOException {
-        return new Lz4Input(bytes, offset, length, lz4.safeDecompressor(), hashes.hash32(), headerChecked);
+        return new Lz4Input(
+                bytes, offset, length, lz4.safeDecompressor(), clearsTarget, hashes.hash32(), headerChecked);
     }
 
     @Override

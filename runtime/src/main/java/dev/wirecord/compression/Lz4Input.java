@@ -13,6 +13,9 @@ final class Lz4Input extends BlockInput {
     // LZ4 can expand one byte to at most 255.
     private static final int HIGHEST_RATIO = 255;
 
+    // Zeroing this many bytes takes about as long as measuring one compressed byte.
+    private static final int MAX_UNMEASURED_RATIO = 16;
+
     private final LZ4SafeDecompressor decompressor;
     private final boolean clearsTarget;
     private final XXHash32 hash;
@@ -32,12 +35,13 @@ final class Lz4Input extends BlockInput {
             int offset,
             int length,
             LZ4SafeDecompressor decompressor,
+            boolean clearsTarget,
             XXHash32 hash,
             boolean headerChecked)
             throws IOException {
         super(bytes, offset, length);
         this.decompressor = decompressor;
-        this.clearsTarget = mayLeakTarget(decompressor);
+        this.clearsTarget = clearsTarget;
         this.hash = hash;
         if (Lz4Frame.getInt(bytes, take(Integer.BYTES)) != Lz4Frame.MAGIC) {
             throw new IOException("the frame's magic is missing");
@@ -52,16 +56,6 @@ final class Lz4Input extends BlockInput {
         if (headerChecked && (byte) (hash.hash(bytes, header, checksum - header, 0) >> 8) != bytes[checksum]) {
             throw new IOException("frame header checksum mismatch");
         }
-    }
-
-    /**
-     * Returns whether a corrupt block can yield what the target held before, which may be another batch. The Java
-     * decompressors of lz4-java before 1.10.1 do that (CVE-2025-66566). The native one does not, and is exempt because
-     * clearing the target can double the time for small blocks.
-     */
-    private static boolean mayLeakTarget(LZ4SafeDecompressor decompressor) {
-        // The class is not public, and LZ4Factory.nativeInstance() would load the native code.
-        return !decompressor.getClass().getName().endsWith(".LZ4JNISafeDecompressor");
     }
 
     private static int blockSize(int flags, int descriptor) throws IOException {
@@ -98,6 +92,28 @@ final class Lz4Input extends BlockInput {
             throw new IOException("block checksum mismatch");
         }
         most = stored ? length : (int) Math.min(blockSize, (long) length * HIGHEST_RATIO);
+        return clearsTarget ? bufferSize(most) : most;
+    }
+
+    /** Avoids measuring the block. A spare buffer only grows, so it soon fits, and this rarely fails. */
+    @Override
+    int tryDecompress(byte[] target) {
+        if (stored || clearsTarget || target.length < length) {
+            return -1;
+        }
+        try {
+            return decompressor.decompress(bytes, at, length, target, 0, target.length);
+        } catch (LZ4Exception e) {
+            return -1;
+        }
+    }
+
+    /** Measures the block, because a frame states only a limit, and many clients allow 4 MiB in a batch of any size. */
+    @Override
+    int bufferSize(int maxSize) {
+        if (maxSize > length * MAX_UNMEASURED_RATIO) {
+            most = (int) Math.min(maxSize, Lz4Block.measure(bytes, at, length));
+        }
         return most;
     }
 

@@ -41,7 +41,7 @@ final class SnappyCodec implements Codec {
     @Override
     public long maxCompressedSize(int length) {
         long blocks = (length + BLOCK - 1L) / BLOCK;
-        return HEADER_SIZE + blocks * (Integer.BYTES + Snappy.maxCompressedLength(BLOCK));
+        return HEADER_SIZE + blocks * (Integer.BYTES + Snappy.maxCompressedLength(Math.min(length, BLOCK)));
     }
 
     @Override

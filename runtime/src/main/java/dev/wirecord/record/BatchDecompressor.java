@@ -3,7 +3,7 @@ package dev.wirecord.record;
 import dev.wirecord.compression.SizeLimitException;
 import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.io.BigEndian;
-import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.NullMarked;
@@ -35,9 +35,10 @@ final class BatchDecompressor {
 
     /** Copies the bytes without parsing them, so that irregular offsets and timestamps stay as they are. */
     private static RecordBatch copy(DefaultBatch batch) {
-        ByteBuffer records = batch.decompressed();
-        byte[] bytes = new byte[BatchHeader.SIZE + records.remaining()];
-        ByteBuffer.wrap(bytes).put(batch.slice(0, BatchHeader.SIZE)).put(records);
+        // An empty batch has no stream, whatever its attributes say.
+        byte[] bytes = batch.size == BatchHeader.SIZE
+                ? Arrays.copyOfRange(batch.array(), batch.start, batch.start + batch.size)
+                : InflatedInput.withHeader(batch);
         BigEndian.putInt(bytes, BatchHeader.LENGTH, bytes.length - BatchHeader.PREFIX_SIZE);
         BigEndian.putShort(bytes, BatchHeader.ATTRIBUTES, (short) (batch.attributes() & ~BatchHeader.COMPRESSION_MASK));
         CRC32C crc = new CRC32C();

@@ -1,6 +1,7 @@
 package dev.wirecord.record;
 
 import dev.wirecord.compression.SizeLimitException;
+import dev.wirecord.compression.SpareBuffers;
 import dev.wirecord.error.CorruptBatchException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,8 @@ final class InflatedInput {
 
     private static final int SMALLEST_CHUNK = 512;
     private static final int USUAL_RATIO = 4;
+
+    private static final SpareBuffers SPARE = new SpareBuffers();
 
     private final InputStream in;
     private final RecordBatch batch;
@@ -81,29 +84,34 @@ final class InflatedInput {
         int kept = end - position;
         byte[] target = target(reuse ? buffer : scratch, kept);
         System.arraycopy(buffer, position, target, 0, kept);
-        capacity = CHUNK;
+        // What is read counts towards the limits, so a large spare buffer must not make a reader that stops early read
+        // more.
+        int readEnd = Math.max(Math.max(capacity, CHUNK), needed);
         int filled = kept;
+        int read = 0;
         while (filled < Math.max(needed, Math.min(target.length, BLOCK))) {
             if (filled == target.length) {
                 target = Arrays.copyOf(target, (int) Math.min(needed, 2L * target.length));
             }
-            int read = read(target, filled);
+            read = read(target, filled, Math.min(target.length, readEnd));
             if (read < 0) {
                 break;
             }
             filled += read;
         }
+        // After the end of the stream, no larger buffer is needed.
+        capacity = read < 0 ? Math.min(capacity, CHUNK) : CHUNK;
         limit = filled;
         return reuse ? target : fitting(target);
     }
 
     private byte[] target(byte[] buffer, int kept) {
-        if (closed || buffer.length >= capacity) {
-            return buffer;
-        }
-        int size = Math.max(capacity, kept);
-        byte[] spare = SpareBuffers.take(size);
-        return spare == null ? new byte[size] : spare;
+        return closed || buffer.length >= capacity ? buffer : spareOrNew(Math.max(capacity, kept));
+    }
+
+    private static byte[] spareOrNew(int size) {
+        byte[] spare = SPARE.take();
+        return spare.length < size ? new byte[size] : spare;
     }
 
     /** The filled part alone: most batches are much smaller than a buffer, and a program may keep many. */
@@ -116,12 +124,12 @@ final class InflatedInput {
         return Arrays.copyOf(filled, limit);
     }
 
-    private int read(byte[] target, int at) throws IOException {
+    private int read(byte[] target, int at, int end) throws IOException {
         if (closed) {
             return -1;
         }
         // One byte more than allowed is asked for, to see whether it is there.
-        int read = in.read(target, at, (int) Math.min(target.length - at, max - total + 1L));
+        int read = in.read(target, at, (int) Math.min(end - at, max - total + 1L));
         if (read > max - total) {
             throw new SizeLimitException(max);
         }
@@ -135,9 +143,19 @@ final class InflatedInput {
 
     /** Decompresses a part of the batch's bytes to its end, into an array that fits. */
     static byte[] all(RecordBatch batch, Compression compression, int from, int length) {
+        return all(batch, compression, from, length, 0);
+    }
+
+    /** Returns the batch's header as it is, followed by its decompressed records. */
+    static byte[] withHeader(DefaultBatch batch) {
+        int header = BatchHeader.SIZE;
+        return all(batch, batch.compression(), batch.start + header, batch.size - header, header);
+    }
+
+    private static byte[] all(RecordBatch batch, Compression compression, int from, int length, int prefix) {
         InflatedInput input = open(batch, compression, from, length);
         try {
-            return input.readAll();
+            return input.readAll(prefix);
         } catch (IOException e) {
             throw corrupt(batch, compression, e);
         } finally {
@@ -145,16 +163,19 @@ final class InflatedInput {
         }
     }
 
-    private byte[] readAll() throws IOException {
-        byte[] buffer = new byte[capacity];
-        int filled = 0;
-        for (int read = 0; read >= 0; read = read(buffer, filled)) {
+    private byte[] readAll(int prefix) throws IOException {
+        // One byte more than the content, so that reading the end of the stream needs no larger buffer.
+        scratch = spareOrNew(prefix + capacity + 1);
+        System.arraycopy(batch.array(), batch.start, scratch, 0, prefix);
+        long maxCapacity = Math.min(Integer.MAX_VALUE, prefix + 1L + max);
+        int filled = prefix;
+        for (int read = 0; read >= 0; read = read(scratch, filled, scratch.length)) {
             filled += read;
-            if (filled == buffer.length) {
-                buffer = Arrays.copyOf(buffer, (int) Math.min(Integer.MAX_VALUE, Math.min(max + 1L, 2L * filled)));
+            if (filled == scratch.length) {
+                scratch = Arrays.copyOf(scratch, (int) Math.min(maxCapacity, 2L * filled));
             }
         }
-        return Arrays.copyOf(buffer, filled);
+        return Arrays.copyOf(scratch, filled);
     }
 
     /** How far the buffer of {@link #fill} is filled. */
@@ -162,15 +183,18 @@ final class InflatedInput {
         return limit;
     }
 
+    /** Lets another batch use a buffer of {@link #fill} that no record keeps. */
+    static void release(byte[] buffer) {
+        SPARE.give(buffer);
+    }
+
     void close() {
         if (closed) {
             return;
         }
         closed = true;
-        if (scratch != RecordFinder.NO_BYTES) {
-            SpareBuffers.give(scratch);
-            scratch = RecordFinder.NO_BYTES;
-        }
+        release(scratch);
+        scratch = RecordFinder.NO_BYTES;
         try {
             in.close();
         } catch (IOException e) {

@@ -132,8 +132,8 @@ abstract sealed class RecordFinder extends RecordParser permits RecordCursor, Re
     }
 
     private void releaseBuffer() {
-        if (reuse && buffer != NO_BYTES) {
-            SpareBuffers.give(buffer);
+        if (reuse) {
+            InflatedInput.release(buffer);
         }
         buffer = NO_BYTES;
         position = 0;

@@ -2,13 +2,20 @@ package dev.wirecord.api;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.wirecord.error.CorruptBatchException;
+import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.Records;
+import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.List;
 import java.util.Random;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import net.jpountz.lz4.LZ4Factory;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -24,20 +31,31 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class BatchIsolationTest {
 
-    /** Returns the values of a batch, followed by its error if it has one. It also runs in other class loaders. */
-    public static final class BatchReader implements Function<byte[], String> {
+    /** Returns the results of each way to read a batch, or their errors. It also runs in other class loaders. */
+    public static final class BatchReader implements BiFunction<byte[], byte[], List<String>> {
 
         @Override
-        public String apply(byte[] bytes) {
+        public List<String> apply(byte[] earlier, byte[] batch) {
+            return List.of(
+                    readAfter(earlier, batch, BatchReader::values),
+                    readAfter(earlier, batch, (read, text) -> text.append(ISO_8859_1.decode(read.decompressed()))));
+        }
+
+        private static String readAfter(byte[] earlier, byte[] batch, BiConsumer<RecordBatch, StringBuilder> reader) {
+            reader.accept(Records.of(earlier).iterator().next(), new StringBuilder());
             StringBuilder result = new StringBuilder();
             try {
-                for (var record : Records.of(bytes).iterator().next()) {
-                    result.append(record.value() == null ? "null" : ISO_8859_1.decode(record.value()));
-                }
+                reader.accept(Records.of(batch).iterator().next(), result);
             } catch (CorruptBatchException e) {
                 result.append(e.getMessage());
             }
             return result.toString();
+        }
+
+        private static void values(RecordBatch batch, StringBuilder text) {
+            for (var record : batch) {
+                text.append(record.value() == null ? "null" : ISO_8859_1.decode(record.value()));
+            }
         }
     }
 
@@ -45,6 +63,17 @@ class BatchIsolationTest {
     @ValueSource(strings = {"gzip", "snappy", "lz4", "zstd"})
     void withTheCurrentLibraries(String compression) {
         assertIsolated(compression, new BatchReader());
+    }
+
+    /** Uses lz4-java outside the system class loader, as a Spring Boot jar does. The target is not cleared for this version. */
+    @Test
+    void withTheJavaDecompressorOfTheCurrentLz4() throws Exception {
+        URL[] locations = Stream.of(BatchReader.class, Records.class, LZ4Factory.class)
+                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                .toArray(URL[]::new);
+        try (URLClassLoader loader = new URLClassLoader(locations, ClassLoader.getPlatformClassLoader())) {
+            assertIsolated("lz4", readerIn(loader));
+        }
     }
 
     /** Uses the Java decompressor of lz4-java, which is its default outside the system class loader. */
@@ -77,16 +106,27 @@ class BatchIsolationTest {
         }
     }
 
-    private static void assertIsolated(String compression, Function<byte[], String> reader) {
-        // These leave a buffer that can hold a whole block, so that the next batch is decompressed directly into it.
-        byte[] first = batch("gzip", "A".repeat(10_000));
-        byte[] second = batch("gzip", "B".repeat(10_000));
+    private static void assertIsolated(String compression, BiFunction<byte[], byte[], List<String>> reader) {
+        // Gzip leaves its bytes only in the reader's buffer, into which a small block is decompressed directly.
+        assertIsolated(compression, reader, batch("gzip", "A".repeat(10_000)), batch("gzip", "B".repeat(10_000)));
+        // A block that does not fit there has a second buffer, which a block of the same compression fills.
+        assertIsolated(compression, reader, batch(compression, text(1)), batch(compression, text(2)));
+    }
+
+    private static String text(int seed) {
+        return new Random(seed).longs(10).boxed().toList().toString().repeat(20);
+    }
+
+    private static void assertIsolated(
+            String compression, BiFunction<byte[], byte[], List<String>> reader, byte[] first, byte[] second) {
         Random random = new Random(1);
         // Decompressors have separate paths for short and long matches, and for the end of a block.
         for (int repeats : new int[] {3, 12, 150}) {
             String value = "x".repeat(repeats) + "order ".repeat(repeats) + "0123456789".repeat(repeats);
             byte[] intact = batch(compression, value);
-            assertEquals(value, reader.apply(intact));
+            List<String> results = reader.apply(first, intact);
+            assertEquals(value, results.get(0));
+            assertTrue(results.get(1).contains(value));
             for (int at = DefaultRecordBatch.RECORD_BATCH_OVERHEAD; at < intact.length; at++) {
                 for (int replacement : new int[] {0, intact[at] + 1, intact[at] - 1, random.nextInt(256)}) {
                     // The CRC can stay, because iteration does not verify it.
@@ -94,17 +134,12 @@ class BatchIsolationTest {
                     corrupt[at] = (byte) replacement;
 
                     assertEquals(
-                            readAfter(first, corrupt, reader),
-                            readAfter(second, corrupt, reader),
+                            reader.apply(first, corrupt),
+                            reader.apply(second, corrupt),
                             repeats + " repeats, with byte " + at + " set to " + replacement);
                 }
             }
         }
-    }
-
-    private static String readAfter(byte[] earlier, byte[] batch, Function<byte[], String> reader) {
-        var unused = reader.apply(earlier);
-        return reader.apply(batch);
     }
 
     private static byte[] batch(String compression, String value) {
@@ -114,8 +149,9 @@ class BatchIsolationTest {
     }
 
     @SuppressWarnings("unchecked") // the same class, from another loader
-    private static Function<byte[], String> readerIn(ClassLoader loader) throws ReflectiveOperationException {
-        return (Function<byte[], String>)
+    private static BiFunction<byte[], byte[], List<String>> readerIn(ClassLoader loader)
+            throws ReflectiveOperationException {
+        return (BiFunction<byte[], byte[], List<String>>)
                 loader.loadClass(BatchReader.class.getName()).getConstructor().newInstance();
     }
 }
