@@ -63,6 +63,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -141,6 +142,24 @@ class RecordFilterTest {
                             batch.baseSequence(),
                             batch.isTransactional()));
         }
+    }
+
+    @Test
+    void takesOnlyTheContentOfAnotherRecordThatTheMapperReturns() throws Exception {
+        var first = new AtomicReference<dev.wirecord.record.Record>();
+        RecordMapper repeatFirst =
+                (topic, record, context) -> first.updateAndGet(earlier -> earlier == null ? record : earlier);
+        connection = connect(Filter.records("orders"::equals, repeatFirst, repeatFirst));
+        Records records = of(MemoryRecords.withRecords(Compression.NONE, simple("tea", "milk")));
+        Records later = of(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(77, new byte[1])));
+
+        assertEquals(List.of(Errors.NONE), errors(produce(13, topic(ORDERS, records))));
+        assertEquals(List.of("0=tea", "1=tea"), read(stored().get(0)));
+
+        forwarded.clear();
+        assertEquals(List.of(Errors.NONE), errors(produce(13, topic(ORDERS, later))));
+        assertEquals(List.of("0=tea"), read(stored().get(0)));
+        assertEquals(77, kafka(stored().get(0)).records().iterator().next().timestamp());
     }
 
     @Test
