@@ -42,7 +42,7 @@ class BatchIsolationTest {
         }
 
         private static String readAfter(byte[] earlier, byte[] batch, BiConsumer<RecordBatch, StringBuilder> reader) {
-            reader.accept(Records.of(earlier).iterator().next(), new StringBuilder());
+            var unused = Records.of(earlier).iterator().next().decompressed();
             StringBuilder result = new StringBuilder();
             try {
                 reader.accept(Records.of(batch).iterator().next(), result);
