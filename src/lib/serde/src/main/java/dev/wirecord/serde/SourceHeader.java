@@ -35,8 +35,9 @@ record SourceHeader(String topic, boolean isSmallRye) {
         List<SourceHeader> appended = new ArrayList<>();
         for (Header header : headers) {
             boolean isSmallRye = SMALLRYE.contains(header.key());
-            if ((isSmallRye || SPRING.contains(header.key())) && isTopicName(header.value())) {
-                (isSmallRye ? sources : appended).add(new SourceHeader(new String(header.value(), UTF_8), isSmallRye));
+            String topic = isSmallRye || SPRING.contains(header.key()) ? topicName(header) : null;
+            if (topic != null) {
+                (isSmallRye ? sources : appended).add(new SourceHeader(topic, isSmallRye));
             }
         }
         Collections.reverse(appended);
@@ -44,9 +45,11 @@ record SourceHeader(String topic, boolean isSmallRye) {
         return sources;
     }
 
-    // Headers are untrusted input, and their topics are cached and matched against patterns.
-    private static boolean isTopicName(byte @Nullable [] value) {
-        return value != null && value.length <= MAX_TOPIC_LENGTH;
+    /** Returns the value of a header, or null if it has none or is longer than a topic name can be. */
+    static @Nullable String topicName(@Nullable Header header) {
+        byte[] value = header == null ? null : header.value();
+        // Headers are untrusted input, and their topics are cached and matched against patterns.
+        return value != null && value.length <= MAX_TOPIC_LENGTH ? new String(value, UTF_8) : null;
     }
 
     /** Returns whether a topic has a framework's default name for records with this header. */
