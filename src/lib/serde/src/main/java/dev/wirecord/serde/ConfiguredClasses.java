@@ -1,5 +1,8 @@
 package dev.wirecord.serde;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.error.KafkaCodecException;
+import java.util.ServiceConfigurationError;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigDef;
@@ -25,6 +28,28 @@ final class ConfiguredClasses {
             } catch (ClassNotFoundException e) {
                 throw notFound;
             }
+        }
+    }
+
+    /**
+     * Returns the record class for a config's value. A native image loads a class by name only if the user's metadata lists
+     * it, so the registry, which needs no metadata, is searched last.
+     */
+    static Class<?> loadRecord(String config, Object value) {
+        try {
+            return load(config, value);
+        } catch (ConfigException notFound) {
+            String name = value.toString().trim();
+            try {
+                Class<?> type = CodecRegistry.loadReplacingCatalog().codec(name).recordType();
+                // The registry also accepts the name of a message.
+                if (type.getName().equals(name)) {
+                    return type;
+                }
+            } catch (KafkaCodecException | ServiceConfigurationError | LinkageError e) {
+                notFound.addSuppressed(e);
+            }
+            throw notFound;
         }
     }
 

@@ -9,12 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.wirecord.serde.MigrationPageTest.Cart;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.kafka.support.serializer.JacksonJsonDeserializer;
 import org.springframework.kafka.support.serializer.JacksonJsonSerializer;
 
@@ -89,6 +91,34 @@ class ConfiguredClassesTest {
                     plugin,
                     ConfiguredClasses.load("wirecord.value.class", Cart.class.getName())
                             .getClassLoader());
+        }
+    }
+
+    /** A native image has the service providers and their codecs, but finds a class by name only if metadata lists it. */
+    @Test
+    void findsARecordThatOnlyItsProviderCanLoad(@TempDir Path directory) throws Exception {
+        Class<?> type = Generation.compile(
+                directory.resolve("classes"), "Parcel", "@KafkaEvent public record Parcel(String id) {}");
+        Thread.currentThread().setContextClassLoader(new ClassLoader(type.getClassLoader()) {
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                if (name.equals("shop.Parcel")) {
+                    throw new ClassNotFoundException(name);
+                }
+                return super.loadClass(name, resolve);
+            }
+        });
+        Object parcel = Generation.create(type, "7");
+
+        try (WirecordSerde<Object> serde = new WirecordSerde<>()) {
+            serde.configure(
+                    Map.of("wirecord.value.class", "shop.Parcel", "wirecord.value.topics", "sent: shop.Parcel"), false);
+
+            assertEquals(
+                    parcel,
+                    serde.deserializer().deserialize("any", serde.serializer().serialize("sent", parcel)));
+            // The message's name is not a class name.
+            assertThrows(ConfigException.class, () -> serde.configure(Map.of("wirecord.value.class", "Parcel"), false));
         }
     }
 
