@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.processor.fixture.Workspace;
 import dev.wirecord.support.Page;
 import java.io.IOException;
@@ -376,6 +377,79 @@ class KafkaSchemaTest {
         assertEquals(
                 isNoted ? List.of(name) : List.of(),
                 Page.matches("Kafka's (\\w+) v0", log).stream().distinct().toList());
+    }
+
+    @Test
+    void swappedTimeoutsOfACoordinatorsValueAreNotedInTheTypeData() throws IOException {
+        String value = """
+                @KafkaMessage(type = MessageType.DATA, versions = '1')
+                record GroupMetadataValue(String type, int generation, Optional<String> protocol, Optional<String> leader, List<Member> members) {}
+                record Member(String id, String client, String host, int %s, int %s, byte[] subscription, byte[] assignment) {}
+                """;
+
+        String log = compile(file(value.formatted("sessionTimeout", "rebalanceTimeout")));
+
+        assertEquals(List.of("KafkaFieldOrder"), ids(log), log);
+        assertTrue(log.contains("host, rebalanceTimeout, sessionTimeout, subscription"), log);
+        assertEquals("", compile(file(value.formatted("rebalanceTimeout", "sessionTimeout"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            true  | %s) record OffsetCommitKey(double a) {}
+            true  | %s) record TransactionLogValue() {}
+            true  | %s, name = 'ShareSnapshotValue') record Snapshot(double a) {}
+            true  | %s) record OffsetCommitKey(List<Short> a) {}
+            false | %s) record MyOffsetCommitKey(double a) {}
+            false | %s) record OffsetcommitKey(double a) {}
+            false | %s) record ConfigRecord(double a) {}
+            false | %s) record HeartbeatRequest(double a) {}
+            false | %s) record OffsetCommitKey(short version, String group, String topic, int partition) {}
+            false | %s) record OffsetCommitKey(@(type = WireType.UINT16) int version, String group) {}
+            false | %s) record OffsetCommitKey(Prefix prefix, String group) { record Prefix(short version) {} }
+            false | @KafkaEvent record OffsetCommitValue(double a) {}
+            """)
+    void dataNeedsTheExactNameOfACoordinatorsRecordAndNoPrefix(boolean isNoted, String declaration) throws IOException {
+        String log = compile(file(declaration.replace("%s", "@KafkaMessage(type = MessageType.DATA, versions = '0'")));
+
+        assertEquals(isNoted, log.contains("[KafkaField"), log);
+    }
+
+    @Test
+    void coordinatorsValueInTheTypeDataMayOmitKafkasLowerTagsAlsoAfterAnExport() throws IOException {
+        Path exported = directory.resolve("schemas");
+        JavaFileObject value = file("""
+                @KafkaMessage(type = MessageType.DATA, versions = '1', flexible = '1+')
+                record TransactionLogValue(long id, short epoch, int timeout, byte status, Optional<List<Topic>> topics,
+                        long updated, long started, @(tag = 1, defaultValue = '-1') long nextProducerId) {}
+                record Topic(String name, List<Integer> partitions) {}
+                """);
+
+        assertEquals("", workspace().withOption("-Awirecord.export=" + exported).compile(value));
+        assertEquals(
+                "",
+                workspace()
+                        .withOption("-Awirecord.schemas=" + exported)
+                        .compile(JavaFileObjects.forSourceString(
+                                "imported.package-info", "@dev.wirecord.annotation.KafkaSchemas package imported;")));
+    }
+
+    @Test
+    void signedPortIsNotedUnderAnyName() throws IOException {
+        String request = declaration(
+                "80 AddRaftVoterRequest 0 0+",
+                "Optional<String> a, int b, int c, UUID d, List<Listener> e",
+                "record Listener(String name, String host, %s) {}");
+
+        for (String signed : List.of("short port", "Short number")) {
+            String log = compile(file(request.formatted(signed)));
+
+            assertEquals(List.of("KafkaFieldDiffers"), ids(log), log);
+            assertTrue(log.contains("as int16, but in Kafka's AddRaftVoterRequest v0, Port is encoded as uint16"), log);
+            assertEquals(List.of(expand("@(type = WireType.UINT16) int port")), Page.matches("Write `(.*?)`", log));
+        }
+        assertEquals("", compile(file(request.formatted("@(type = WireType.UINT16) int port"))));
+        assertEquals("", compile(file(request.formatted("@SuppressWarnings('wirecord') short port"))));
     }
 
     @Test
