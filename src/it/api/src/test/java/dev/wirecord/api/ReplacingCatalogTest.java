@@ -1,6 +1,7 @@
 package dev.wirecord.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.codec.CodecRegistry;
@@ -120,6 +121,24 @@ class ReplacingCatalogTest {
                 ModuleLayer.boot().defineModulesWithOneLoader(modules, PLATFORM).findLoader("shop");
 
         assertOwnRecordReplaces(loader, loader);
+    }
+
+    @Test
+    void lookupOfTheCatalogsRecordNamesTheReplacement() throws Exception {
+        try (URLClassLoader loader = loader(PLATFORM, List.of(CATALOG, own, RUNTIME))) {
+            Class<?> type = loader.loadClass(CodecRegistry.class.getName());
+            Object registry = Compilation.inContext(
+                    loader, () -> type.getMethod(REPLACING).invoke(null));
+
+            Exception thrown = assertThrows(
+                    InvocationTargetException.class,
+                    () -> type.getMethod("codec", Class.class).invoke(registry, loader.loadClass(KAFKAS_HEARTBEAT)));
+
+            assertEquals(
+                    "dev.wirecord.error.UnknownApiException: no codec for " + KAFKAS_HEARTBEAT
+                            + ", because shop.Api$Beat replaces it in this registry. Use that record instead, and check your imports",
+                    String.valueOf(thrown.getCause()));
+        }
     }
 
     @Test
