@@ -49,7 +49,7 @@ final class AccessErrors {
                 name(type),
                 misnamed.size() == 1 ? "its field " + name(first) : misnamed.size() + " of its fields",
                 name(first),
-                plainName(first),
+                BeanNames.adviseField(plainName(first)),
                 alternative());
         return true;
     }

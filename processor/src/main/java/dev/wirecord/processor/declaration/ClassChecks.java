@@ -127,7 +127,7 @@ final class ClassChecks {
                         name(getter),
                         name(setter),
                         name(type),
-                        field));
+                        BeanNames.adviseField(field)));
     }
 
     /** Reports the classes without {@code equals} on which the equality of a set's elements depends. */

@@ -9,6 +9,8 @@ import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.Sources;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The advice for classes that depends on Lombok or on sealing. The sources have the members that Lombok would add. */
 class ClassAdviceTest {
@@ -52,6 +54,35 @@ class ClassAdviceTest {
 
         assertThat(advised).succeeded();
         assertFalse(advised.notes().toString().contains("EventWithoutFallback"));
+    }
+
+    /** OpenAPI generators put an underscore before a name that Java does not allow. */
+    @ParameterizedTest
+    @CsvSource({
+        "default, Default, ''",
+        "null, Null, ''",
+        // Kafka does not allow this name either, so the next error asks for a schema name.
+        "2xx, 2xx, @KafkaField(name = \"Successes\")"
+    })
+    void theAdvisedFieldNameIsLegal(String json, String property, String schemaName) {
+        String bean = """
+                @KafkaEvent(byName = true) class Order {
+                    @interface JsonProperty { String value(); }
+                    %3$s private String %1$s;
+                    public String get%2$s() { return %1$s; }
+                    public void set%2$s(String value) { %1$s = value; }
+                }
+                """;
+        String annotation = "@JsonProperty(\"" + json + "\")";
+        String advice =
+                "value" + property + " (with matching accessors, and `" + annotation + "` to keep its name in JSON)";
+
+        assertThat(compile(bean.formatted("_" + json, property, "")))
+                .hadErrorContaining("_" + json + " to " + advice + ".");
+        assertThat(compile(bean.formatted("other", property, "")))
+                .hadErrorContaining("Give it the field " + advice + " or");
+        assertThat(compile(bean.formatted("value" + property, "Value" + property, annotation + schemaName)))
+                .succeeded();
     }
 
     private static Compilation compile(String source) {
