@@ -1,5 +1,13 @@
 package dev.wirecord.processor.lock;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.support.Page;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -7,6 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elements of a set must stay distinct for released readers. */
 class LockedSetsTest extends OrderFixture {
+
+    private static final String CONDITION = "no Set has two elements that differ only in it";
 
     @ParameterizedTest
     @ValueSource(strings = {"tag = 0", "versions = \"1+\", ignorable = true"})
@@ -63,5 +73,48 @@ class LockedSetsTest extends OrderFixture {
                 order("0", "Set<R> r", "record R(int a, @(tag = 0) int b) {}"),
                 "[LockTagRestored] b",
                 "[LockBytesChange] b is restored in the elements of a Set");
+    }
+
+    @Test
+    void theAdviceToRetireATagInTheElementsNamesTheSetsThatBecomeUnreadable() throws IOException {
+        edit(order("0", "Set<R> r", "record R(byte a, @(tag = 0) byte b) {}"));
+
+        String error = clean().compile(order("0", "Set<R> r", "record R(byte a) {}"));
+
+        assertTrue(error.contains(CONDITION), error);
+        String retired = Page.matches("`(@KafkaRetired .+?)`", error).get(0);
+        MessageCodec<Object> codec =
+                release(order("0", "Set<R> r", "record R(byte a) { " + retired + " }"), "[LockBytesChange]");
+        assertEquals(
+                "Order[r=[R[a=1], R[a=2]]]",
+                read(codec, "0000 03 01 01000105 02 01000106 00").toString());
+        assertThrows(KafkaCodecException.class, () -> read(codec, "0000 03 01 01000105 01 01000106 00"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", @(versions = '0') byte b"})
+    void theAdviceToEndAFieldInTheElementsNamesTheSameCondition(String edited) throws IOException {
+        MessageCodec<Object> old = release(order("0-1", "Set<R> r", "record R(byte a, byte b) {}"));
+
+        String error = clean().compile(order("0-1", "Set<R> r", "record R(byte a" + edited + ") {}"));
+
+        assertTrue(error.contains(CONDITION), error);
+        String ended = Page.matches("`(@KafkaField.+?)`", error).get(0);
+        MessageCodec<Object> codec =
+                release(order("0-2", "Set<R> r", "record R(byte a, " + ended + ") {}"), VERSION_NEW);
+        String stored = "0001 03 010500 010600 00";
+        Object value = read(codec, stored);
+        assertEquals(read(old, stored).toString(), value.toString());
+        assertThrows(KafkaCodecException.class, () -> codec.decodeWithVersion(codec.encodeWithVersion(value, 2)));
+    }
+
+    @Test
+    void theAdviceForTheElementsOfAListHasNoSuchCondition() throws IOException {
+        edit(order("0", "List<R> r", "record R(byte a, @(tag = 0) byte b) {}"));
+
+        String error = clean().compile(order("0", "List<R> r", "record R(byte a) {}"));
+
+        assertTrue(error.contains("@KafkaRetired"), error);
+        assertFalse(error.contains(CONDITION), error);
     }
 }
