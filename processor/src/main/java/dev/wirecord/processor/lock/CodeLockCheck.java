@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.logical.LogicalType.Kind;
+import dev.wirecord.processor.conversion.ConstantsType;
 import dev.wirecord.processor.declaration.DerivedTags;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.schema.Versions;
@@ -84,9 +85,9 @@ final class CodeLockCheck {
             noteRemoved(name);
             return true;
         } else if (successor == null && hasNamedCases()) {
-            comparison.reject(site, LockProblem.LOCK_CASE_RENAMED, name, site.label(), keepCode(code, name));
+            aboutMissing(name).reject(site, LockProblem.LOCK_CASE_RENAMED, name, site.label(), keepCode(code, name));
         } else if (successor == null) {
-            comparison.reject(site, LockProblem.LOCK_CODE_REMOVED, code, name, site.label(), howToRemove());
+            aboutMissing(name).reject(site, LockProblem.LOCK_CODE_REMOVED, code, name, site.label(), howToRemove());
         } else if (successor.equals(name)) {
             return true;
         } else if (locked.reserved().contains(name) || !now.codes().containsKey(code)) {
@@ -103,6 +104,22 @@ final class CodeLockCheck {
             return true;
         }
         return false;
+    }
+
+    /**
+     * Returns the comparison that reports a missing constant or case. If that may have become the fallback, the usual
+     * advice does not compile until the annotation has moved, so the error says that first.
+     */
+    private Comparison aboutMissing(String name) {
+        String member = now.kind() == Kind.ENUM ? "constant" : "record";
+        return site.constantsType()
+                .map(ConstantsType::fallback)
+                // A new fallback with another name may be the renamed constant.
+                .filter(fallback -> fallback.equals(name) || locked.fallback().isNone())
+                .map(fallback -> "If it is now the fallback " + fallback + ", first move @KafkaUnknown to a new "
+                        + member + ", because a fallback is never stored.")
+                .map(advice -> comparison.reportingTo(comparison.diagnostics().withFirstAdvice(advice)))
+                .orElse(comparison);
     }
 
     private boolean hasNamedCases() {
@@ -164,7 +181,7 @@ final class CodeLockCheck {
             if (isOpenEnum && (added.isEmpty() || locked.reserved().contains(name))) {
                 noteRemoved(name);
             } else {
-                comparison.reject(site, LockProblem.LOCK_NAME_REMOVED, name, site.label(), howToRemove());
+                aboutMissing(name).reject(site, LockProblem.LOCK_NAME_REMOVED, name, site.label(), howToRemove());
                 isKept = false;
             }
         }

@@ -1,6 +1,8 @@
 package dev.wirecord.processor.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.MessageCodec;
 import java.io.IOException;
@@ -11,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the removal of a constant from an {@code OpenEnum}, whose code or name stays reserved. */
+/** Tests the removal of a constant. In an {@code OpenEnum}, its code or name stays reserved. */
 @Tag("slow")
 class RemovedConstantsTest extends OrderFixture {
 
@@ -66,5 +68,54 @@ class RemovedConstantsTest extends OrderFixture {
 
         edit(open("A"), REMOVED);
         edit(open("A, C"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            S           | A, B                        | A, @KafkaUnknown B    | B | A, B, @KafkaUnknown U       | 0242
+            S           | A, B                        | A, @KafkaUnknown U    | U | A, B, @KafkaUnknown U       | 0242
+            S           | A, B, @KafkaUnknown U       | A, @KafkaUnknown B    | B | A, B, @KafkaUnknown U       | 0242
+            S           | #0 A, #1 B                  | #0 A, @KafkaUnknown B | B | #0 A, #1 B, @KafkaUnknown U | 01
+            List<S>     | #0 A, #1 B                  | #0 A, @KafkaUnknown B | B | #0 A, #1 B, @KafkaUnknown U | 0201
+            Optional<S> | #0 A, #1 B                  | #0 A, @KafkaUnknown B | B | #0 A, #1 B, @KafkaUnknown U | 010100
+            """)
+    void aStoredConstantThatBecomesTheFallbackGetsTheAdviceToAddANewOne(
+            String type, String released, String edited, String fallback, String advised, String stored)
+            throws IOException {
+        edit(order("0", type + " s", "enum S { " + released + " }"));
+
+        assertRejected(
+                "If it is now the fallback " + fallback + ", first move @KafkaUnknown to a new constant",
+                clean(),
+                order("0", type + " s", "enum S { " + edited + " }"));
+
+        MessageCodec<Object> codec = release(order("0", type + " s", "enum S { " + advised + " }"));
+        assertEquals("B", read(codec, "0000" + stored + "00").toString().replaceAll("Order\\[s=|Optional|\\W", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"@KafkaEvent(byName = true), ''", "@KafkaEvent, #1"})
+    void aStoredCaseThatBecomesTheFallbackGetsTheSameAdvice(String annotation, String code) throws IOException {
+        String sealed = "sealed interface S { " + code.replace('1', '0')
+                + " record A() implements S {} %s record B(TaggedFields t) implements S {} %s }";
+        edit(withAnnotation(annotation, "S s", sealed.formatted(code, "")));
+
+        assertRejected(
+                "If it is now the fallback B, first move @KafkaUnknown to a new record",
+                clean(),
+                withAnnotation(annotation, "S s", sealed.formatted("@KafkaUnknown", "")));
+
+        edit(withAnnotation(
+                annotation, "S s", sealed.formatted(code, "@KafkaUnknown record U(TaggedFields t) implements S {}")));
+    }
+
+    @Test
+    void aConstantThatIsDeletedBesideAReleasedFallbackGetsNoAdviceAboutIt() throws IOException {
+        edit(order("0", "S s", "enum S { A, B, @KafkaUnknown U }"));
+
+        String error = clean().compile(order("0", "S s", "enum S { A, @KafkaUnknown U }"));
+
+        assertTrue(error.contains("[LockNameRemoved]"), error);
+        assertFalse(error.contains("fallback"), error);
     }
 }
