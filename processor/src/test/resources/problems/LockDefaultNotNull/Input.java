@@ -11,6 +11,6 @@ class Input {
  // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockDefaultNotNull/wire.lock is out of date for org.example.Input.Order. Run a clean build with `-Awirecord.lock.mode=update`, and commit the file.
             @KafkaField(tag = 0, nullable = "0+")
             BigDecimal limit,
-            //         ^ note [LockDefaultNotNull] limit is new and nullable, but values without it read as empty or zero, and not as null. Unless that is intended, undo this build's change to wire.lock and write `@KafkaField(tag = 0, nullable = "0+", defaultValue = "null") BigDecimal limit`.
+            //         ^ note [LockDefaultNotNull] limit is new and nullable, but values without it read as empty or zero, and not as null. Unless that is intended, revert this edit in wire.lock (if it is already merged, see "Undo a merged edit" in the manual's lock.md) and write `@KafkaField(tag = 0, nullable = "0+", defaultValue = "null") BigDecimal limit`.
             TaggedFields unknown) {}
 }

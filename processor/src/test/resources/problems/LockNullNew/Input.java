@@ -12,7 +12,7 @@ class Input {
     @KafkaEvent
     record Order(
             @KafkaField(tag = 0) List<String> labels,
-                                           // ^ note [LockNullNew] labels is new, so it is null in every old value, and Order has its own canonical constructor. If Order rejects null, those values are unreadable; if it substitutes a value, writing them again changes their bytes. To avoid null, undo this build's change to wire.lock and write `@KafkaField(tag = 0, nullable = "none") List<String> labels`, which is empty instead.
+                                           // ^ note [LockNullNew] labels is new, so it is null in every old value, and Order has its own canonical constructor. If Order rejects null, those values are unreadable; if it substitutes a value, writing them again changes their bytes. To avoid null, revert this edit in wire.lock (if it is already merged, see "Undo a merged edit" in the manual's lock.md) and write `@KafkaField(tag = 0, nullable = "none") List<String> labels`, which is empty instead.
             TaggedFields unknown) {
         Order {
             labels = List.copyOf(labels);

@@ -100,7 +100,7 @@ final class CodeLockCheck {
                     "Code " + code + " of " + site.label() + ":",
                     name,
                     successor,
-                    "add a new code instead");
+                    LockAdvice.revertAnd("add a new code instead"));
             return true;
         }
         return false;

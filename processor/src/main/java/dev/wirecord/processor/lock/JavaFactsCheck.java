@@ -87,7 +87,12 @@ final class JavaFactsCheck {
             comparison.note(site.anchor(), LockProblem.LOCK_TAG_RESTORED, site.label(), place);
         } else if (isRenamed && !site.isSynthetic()) {
             comparison.note(
-                    site.anchor(), LockProblem.LOCK_RENAMED, "Field", locked.name(), name, "add a new field instead");
+                    site.anchor(),
+                    LockProblem.LOCK_RENAMED,
+                    "Field",
+                    locked.name(),
+                    name,
+                    LockAdvice.revertAnd("add a new field instead"));
         }
     }
 
@@ -100,7 +105,8 @@ final class JavaFactsCheck {
         if (locked.size() == now.size() && looksRenamed(before, after)) {
             String advice = "keep the old adapter; to use the new one in a second field, "
                     + comparison.advice().secondField().section().see();
-            comparison.note(site.anchor(), LockProblem.LOCK_RENAMED, "Adapter", before, after, advice);
+            comparison.note(
+                    site.anchor(), LockProblem.LOCK_RENAMED, "Adapter", before, after, LockAdvice.revertAnd(advice));
         } else {
             reject(site, "adapter", before, after, "the same bytes can mean another value");
         }

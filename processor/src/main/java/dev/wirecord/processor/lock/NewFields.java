@@ -91,11 +91,13 @@ final class NewFields {
         boolean hasEmptyValue = (field.type().isArray()
                         || (now.type().equals("string") && now.meaning().kind() == Kind.PLAIN))
                 && !(field.type().conversion() instanceof UserConversion);
-        return hasEmptyValue
-                ? (isByName ? "write `" : "undo this build's change to wire.lock and write `")
-                        + ComponentSource.of(field).without("defaultValue").withText("nullable", "none")
-                        + "`, which is empty instead"
-                : "declare it as an Optional";
+        if (!hasEmptyValue) {
+            return "declare it as an Optional";
+        }
+        String edit =
+                "write `" + ComponentSource.of(field).without("defaultValue").withText("nullable", "none")
+                        + "`, which is empty instead";
+        return isByName ? edit : LockAdvice.revertAnd(edit);
     }
 
     /** Returns the advice for a field whose default has a note. */

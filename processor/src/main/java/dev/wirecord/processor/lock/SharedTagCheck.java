@@ -134,7 +134,7 @@ final class SharedTagCheck {
         if (!all.stream().allMatch(use -> use.block.isEvent())) {
             nullable = nullable.withText("nullable", Versions.ALL).withText("defaultValue", "null");
         }
-        return "The field can be written even if you never set it, so if you have such programs, undo this build's change to"
-                + " wire.lock and write `" + nullable + "`. Leave it null until they are upgraded";
+        return "The field can be written even if you never set it, so if you have such programs, "
+                + LockAdvice.revertAnd("write `" + nullable + "`") + ". Leave it null until they are upgraded";
     }
 }
