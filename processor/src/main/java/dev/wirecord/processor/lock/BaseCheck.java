@@ -1,6 +1,5 @@
 package dev.wirecord.processor.lock;
 
-import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.processor.diagnostic.LockProblem;
 import dev.wirecord.processor.diagnostic.ManualSection;
 import dev.wirecord.schema.Versions;
@@ -108,22 +107,21 @@ final class BaseCheck {
         boolean usesDefault = place.isOmittable()
                 || field.facts().retired()
                 || !field.positional().contains(place.versions());
-        boolean becameText = field.type().replace("string", "bytes").equals(other.type())
-                && other.meaning().kind() == Kind.TEXT;
         boolean reusesRetired = field.facts().retired()
                 && !other.facts().retired()
                 && !other.facts().has(Trait.REMOVED)
                 && !field.name().equals(other.name());
         boolean isSame = !reusesRetired
-                && (field.type().equals(other.type()) || becameText)
+                && field.hasTypeOf(other)
                 && field.nullable().contains(version) == other.nullable().contains(version)
                 && isCompact(field, version) == isCompact(other, version)
                 && (!usesDefault || field.defaultText().equals(other.defaultText()))
-                && keepsMeaning(field.meaning(), other.meaning());
+                && field.meaning().isKeptBy(other.meaning());
         String path = place.pathOf(field);
         if (!isSame) {
             reportChanged(place, field, other);
-            boolean hasComparableMembers = !other.fields().isEmpty() && keepsMeaning(field.meaning(), other.meaning());
+            boolean hasComparableMembers =
+                    !other.fields().isEmpty() && field.meaning().isKeptBy(other.meaning());
             if (!usesOverrides || !hasComparableMembers) {
                 return;
             }
@@ -189,19 +187,10 @@ final class BaseCheck {
                 && Objects.requireNonNullElse(field.flexible(), Versions.ALL).contains(version);
     }
 
-    /** Relies on the lock keeping a meaning after the declaration has returned to the plain type. */
-    private static boolean keepsMeaning(LockedMeaning earlier, LockedMeaning later) {
-        return (earlier.kind() == Kind.PLAIN || earlier.kind() == later.kind())
-                && (earlier.absent().isEmpty() || earlier.absent().equals(later.absent()));
-    }
-
-    /** Returns a constant or case that is gone, or has another code. One that keeps its code may have been renamed. */
+    /** Returns a constant or case that is gone, or has another code. */
     private static Optional<String> lostConstant(LockedMeaning earlier, LockedMeaning later) {
         return earlier.codes().entrySet().stream()
-                .filter(code -> !code.getValue().equals(later.codes().get(code.getKey()))
-                        && (!later.codes().containsKey(code.getKey())
-                                || later.codes().containsValue(code.getValue())
-                                || earlier.reserved().contains(code.getValue())))
+                .filter(code -> earlier.losesCode(code.getKey(), later))
                 .map(code -> code.getKey() + " = " + code.getValue())
                 .findFirst()
                 .or(() -> earlier.names().stream()

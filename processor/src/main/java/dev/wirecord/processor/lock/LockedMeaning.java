@@ -44,6 +44,22 @@ record LockedMeaning(
         return new LockedMeaning(kind, codes, names, reserved, versions, absent);
     }
 
+    /**
+     * Returns whether a later lock has this kind and absent value. Relies on the lock keeping a meaning after the
+     * declaration has returned to the plain type.
+     */
+    boolean isKeptBy(LockedMeaning later) {
+        return (kind == Kind.PLAIN || kind == later.kind) && (absent.isEmpty() || absent.equals(later.absent));
+    }
+
+    /** Returns whether a later lock lacks the constant or case with a code. One that keeps its code may have been renamed. */
+    boolean losesCode(int code, LockedMeaning later) {
+        String name = codes.get(code);
+        return name != null
+                && !name.equals(later.codes.get(code))
+                && (!later.codes.containsKey(code) || later.codes.containsValue(name) || reserved.contains(name));
+    }
+
     /** Returns what to lock after an accepted edit of a field that is locked up to version {@code highest}. */
     LockedMeaning updatedTo(LockedMeaning now, int highest) {
         if (now.kind == Kind.PLAIN) {
