@@ -26,4 +26,14 @@ public final class SentenceLines {
         String lines = TOKEN.matcher(prose).replaceAll(token -> token.group().equals(" ") ? "\n" : "$0");
         return lines.lines().count() < MIN_SENTENCES ? text : lines + text.substring(prose.length());
     }
+
+    /** Returns the first sentence of a diagnostic, which has its id and its cause. */
+    static String first(String text) {
+        return TOKEN.matcher(text)
+                .results()
+                .filter(token -> token.group().equals(" "))
+                .findFirst()
+                .map(gap -> text.substring(0, gap.start()))
+                .orElse(text);
+    }
 }

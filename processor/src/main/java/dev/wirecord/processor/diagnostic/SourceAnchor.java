@@ -4,6 +4,7 @@ import java.util.List;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.TypeElement;
 
 /**
  * A place in the source, as exact as javac allows: an element, an annotation on it, a value in the annotation.
@@ -35,6 +36,15 @@ public record SourceAnchor(Element element, AnnotationMirror annotation, Annotat
     /** A place in a file, which is reported on what made us read the file. */
     public SourceAnchor in(String filePlace) {
         return new SourceAnchor(element, annotation, value, filePlace);
+    }
+
+    /** Returns the qualified name of the element if it is a type, and otherwise that of the type that has it. */
+    String typeName() {
+        Element type = element;
+        while (!(type instanceof TypeElement)) {
+            type = type.getEnclosingElement();
+        }
+        return type.toString();
     }
 
     /**

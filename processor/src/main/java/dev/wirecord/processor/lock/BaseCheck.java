@@ -107,11 +107,7 @@ final class BaseCheck {
         boolean usesDefault = place.isOmittable()
                 || field.facts().retired()
                 || !field.positional().contains(place.versions());
-        boolean reusesRetired = field.facts().retired()
-                && !other.facts().retired()
-                && !other.facts().has(Trait.REMOVED)
-                && !field.name().equals(other.name());
-        boolean isSame = !reusesRetired
+        boolean isSame = !field.isReusedBy(other)
                 && field.hasTypeOf(other)
                 && field.nullable().contains(version) == other.nullable().contains(version)
                 && isCompact(field, version) == isCompact(other, version)

@@ -94,16 +94,25 @@ final class CodeLockCheck {
             int unused = Math.max(locked.codes().lastKey(), now.codes().lastKey()) + 1;
             comparison.reject(site, LockProblem.LOCK_CODE_RESERVED, successor, code, site.label(), name, unused);
         } else {
-            comparison.note(
-                    site.anchor(),
-                    LockProblem.LOCK_RENAMED,
-                    "Code " + code + " of " + site.label() + ":",
-                    name,
-                    successor,
-                    LockAdvice.revertAnd("add a new code instead"));
+            about(name)
+                    .note(
+                            site.anchor(),
+                            LockProblem.LOCK_RENAMED,
+                            "Code " + code + " of " + site.label() + ":",
+                            name,
+                            successor,
+                            LockAdvice.revertAnd("add a new code instead"));
             return true;
         }
         return false;
+    }
+
+    /** Returns the comparison that reports on one constant or case, which CI lists once for all fields of its type. */
+    private Comparison about(String name) {
+        return site.constantsType()
+                .map(type -> comparison.diagnostics().aboutConstant(type.name().canonicalName() + "." + name))
+                .map(comparison::reportingTo)
+                .orElse(comparison);
     }
 
     /**
@@ -112,14 +121,15 @@ final class CodeLockCheck {
      */
     private Comparison aboutMissing(String name) {
         String member = now.kind() == Kind.ENUM ? "constant" : "record";
+        Comparison usual = about(name);
         return site.constantsType()
                 .map(ConstantsType::fallback)
                 // A new fallback with another name may be the renamed constant.
                 .filter(fallback -> fallback.equals(name) || locked.fallback().isNone())
                 .map(fallback -> "If it is now the fallback " + fallback + ", first move @KafkaUnknown to a new "
                         + member + ", because a fallback is never stored.")
-                .map(advice -> comparison.reportingTo(comparison.diagnostics().withFirstAdvice(advice)))
-                .orElse(comparison);
+                .map(advice -> usual.reportingTo(usual.diagnostics().withFirstAdvice(advice)))
+                .orElse(usual);
     }
 
     private boolean hasNamedCases() {
@@ -148,23 +158,28 @@ final class CodeLockCheck {
 
     private void noteRemoved(String name) {
         if (!locked.reserved().contains(name)) {
-            comparison.note(site.anchor(), LockProblem.LOCK_CONSTANT_REMOVED, name, site.label());
+            about(name).note(site.anchor(), LockProblem.LOCK_CONSTANT_REMOVED, name, site.label());
         }
     }
 
     /** Reports a new constant in a stored value, which programs can rewrite only with an {@code OpenEnum}. */
     private void checkOpen() {
-        boolean hasGrown = !locked.codes().keySet().containsAll(now.codes().keySet())
-                || !locked.names().containsAll(now.names());
+        Optional<String> added = Stream.concat(
+                        now.codes().entrySet().stream()
+                                .filter(code -> !locked.codes().containsKey(code.getKey()))
+                                .map(Map.Entry::getValue),
+                        now.names().stream().filter(name -> !locked.names().contains(name)))
+                .findFirst();
         JavaFacts released = site.releasedFacts();
         boolean isOpen = isOpenEnum && (released.has(Trait.OPEN) || released.has(Trait.PLAIN));
-        if (comparison.locked().isStored() && now.kind() == Kind.ENUM && hasGrown && !isOpen) {
-            comparison.note(
-                    site.anchor(),
-                    LockProblem.LOCK_ENUM_CLOSED,
-                    site.label(),
-                    isOpenEnum ? "was" : "is",
-                    isOpenEnum ? "" : ", and wrap the enum in `OpenEnum<...>`, which keeps its bytes");
+        if (comparison.locked().isStored() && now.kind() == Kind.ENUM && added.isPresent() && !isOpen) {
+            about(added.orElseThrow())
+                    .note(
+                            site.anchor(),
+                            LockProblem.LOCK_ENUM_CLOSED,
+                            site.label(),
+                            isOpenEnum ? "was" : "is",
+                            isOpenEnum ? "" : ", and wrap the enum in `OpenEnum<...>`, which keeps its bytes");
         }
     }
 
@@ -189,7 +204,7 @@ final class CodeLockCheck {
         if (isKept) {
             added.forEach(name -> whyRejected()
                     .ifPresent(reason ->
-                            rejectNew(LockProblem.LOCK_NAME_NEW, name, site.label(), reason, site.location())));
+                            rejectNew(name, LockProblem.LOCK_NAME_NEW, name, site.label(), reason, site.location())));
         }
         return isKept;
     }
@@ -197,12 +212,12 @@ final class CodeLockCheck {
     private void checkNew(int code, String name) {
         whyRejected()
                 .ifPresent(reason ->
-                        rejectNew(LockProblem.LOCK_CODE_NEW, name, site.label(), reason, code, site.location()));
+                        rejectNew(name, LockProblem.LOCK_CODE_NEW, name, site.label(), reason, code, site.location()));
     }
 
     /** The advised line also serves a message that was never released, so the error does not offer to unlock it. */
-    private void rejectNew(LockProblem problem, Object... facts) {
-        comparison.rejectWithEnding(site.anchor(), comparison.advice().addCode(site), problem, facts);
+    private void rejectNew(String name, LockProblem problem, Object... facts) {
+        about(name).rejectWithEnding(site.anchor(), comparison.advice().addCode(site), problem, facts);
     }
 
     /** Checks all locked versions, because a constant has no versions of its own and can be written in any of them. */

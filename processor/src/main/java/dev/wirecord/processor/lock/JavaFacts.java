@@ -82,6 +82,11 @@ record JavaFacts(
         return kind == other.kind && container == other.container && adapters.equals(other.adapters);
     }
 
+    /** Returns these facts with the adapters, collection and precision of others. */
+    JavaFacts withConversionOf(JavaFacts other) {
+        return new JavaFacts(retired, other.container, other.kind, other.adapters, keepsTags, traits, wrappers);
+    }
+
     boolean has(Trait trait) {
         return traits.contains(trait);
     }

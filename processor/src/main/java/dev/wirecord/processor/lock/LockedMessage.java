@@ -74,6 +74,11 @@ record LockedMessage(
         return !isRequest() && !isResponse() && !is(MessageType.HEADER);
     }
 
+    /** Returns whether the block has an API key, which follows the message type after a space. */
+    boolean hasApiKey() {
+        return api.contains(" ");
+    }
+
     private boolean is(MessageType type) {
         return api.startsWith(type.kafkaName());
     }

@@ -187,7 +187,8 @@ class OverridesTest extends CopyFixture {
 
         Files.writeString(folder.resolve("base.overrides"), "# rules 10\nshop.Order.A\n");
         assertCompiles(mode("strict"), merged);
-        assertEquals("# rules 2\n", Files.readString(folder.resolve("base.checked")));
+        assertEquals(
+                "# rules 2", Files.readAllLines(folder.resolve("base.checked")).get(0));
     }
 
     /** Releases an event, and returns its merged source, whose lock does not derive from the released one. */

@@ -1,0 +1,116 @@
+package dev.wirecord.processor.diagnostic;
+
+import dev.wirecord.processor.compiler.JavacEnvironment;
+import dev.wirecord.processor.compiler.JavacSources;
+import dev.wirecord.processor.compiler.SourceLine;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.tools.Diagnostic.Kind;
+
+/**
+ * Turns the findings of a comparison with the base lock into lines of the receipt, which the CI script lists for the
+ * reviewer of a change. No finding fails the build. The design page of the processor describes the columns.
+ */
+public final class ReviewNotes {
+
+    /** Stands for an empty column, because the shell's {@code read} skips adjacent tabs. */
+    private static final String NONE = "-";
+
+    private final Path lock;
+    private final Diagnostics build;
+    private final ProcessingEnvironment environment;
+    private final Set<String> lines = new LinkedHashSet<>();
+    private final Set<ConstantUse> rejectedConstants = new HashSet<>();
+
+    /** An enum constant or sealed case in one field. */
+    private record ConstantUse(SourceAnchor field, String constant) {}
+
+    /** Creates an empty review; {@code build} has what the comparison with the lock itself has found. */
+    public ReviewNotes(Path lock, Diagnostics build, ProcessingEnvironment environment) {
+        this.lock = lock;
+        this.build = build;
+        this.environment = environment;
+    }
+
+    /**
+     * Runs a comparison, and returns one line for each of its findings.
+     *
+     * @param anchor where to report an exception of the comparison
+     */
+    public String collect(SourceAnchor anchor, Consumer<Diagnostics> comparison) {
+        try {
+            comparison.accept(new Diagnostics(this));
+        } catch (RuntimeException e) {
+            // A change that has passed its checks must not fail here, but the reviewer must see that notes are missing.
+            Diagnostics failure = new Diagnostics();
+            failure.reportInternalError(anchor, e);
+            failure.found().forEach(one -> addLine(one, NONE, one.text()));
+        }
+        return String.join("", lines);
+    }
+
+    /** Adds a finding; {@code constant} is the enum constant or sealed case that it is about, or empty. */
+    void add(Diagnostics.Found one, ProblemType problem, String constant) {
+        String topic = constant.isEmpty() ? NONE : problem.id() + " " + constant;
+        ConstantUse use = new ConstantUse(one.anchor(), constant);
+        if (problem.kind() == Kind.ERROR) {
+            rejectedConstants.add(use);
+            // The advice of an error assumes that the lock does not have the edit yet.
+            addLine(one, topic, SentenceLines.first(one.text()) + " " + adviceForError(problem));
+        } else if (constant.isEmpty() || !rejectedConstants.contains(use)) {
+            // If readers reject a constant, it adds nothing that they cannot rewrite it.
+            addLine(one, topic, one.text());
+        }
+    }
+
+    private static String adviceForError(ProblemType problem) {
+        return problem == LockProblem.LOCK_CODE_NEW || problem == LockProblem.LOCK_NAME_NEW
+                ? "Upgrade all readers before you write it."
+                : "A single build would reject this edit, so it was made in several builds, or wire.lock was edited or"
+                        + " regenerated. Check that it is safe for released programs and stored values.";
+    }
+
+    private void addLine(Diagnostics.Found one, String topic, String text) {
+        SourceAnchor anchor = one.anchor();
+        Optional<SourceLine> source = findSource(anchor);
+        lines.add(Stream.of(
+                        // The build prints a note for an edit that the lock does not record, however old the edit is.
+                        build.found().contains(one) ? "undated" : "new",
+                        source.map(line -> line.file().toString().replace(File.separatorChar, '/'))
+                                .orElse(NONE),
+                        source.map(line -> Long.toString(line.number())).orElse(NONE),
+                        anchor.typeName(),
+                        topic,
+                        text)
+                .map(column -> column.replaceAll("\\p{Cc}", " "))
+                .collect(Collectors.joining("\t", "", "\n")));
+    }
+
+    /** Returns the line of an anchor, with its file relative to the lock's directory; empty if javac has no such file. */
+    private Optional<SourceLine> findSource(SourceAnchor anchor) {
+        try {
+            // A method reference would load javac's API under other compilers too.
+            SourceLine line = JavacEnvironment.unwrap(environment)
+                    .flatMap(javac -> JavacSources.lineOf(anchor.element(), anchor.annotation(), anchor.value(), javac))
+                    .orElse(null);
+            if (line == null) {
+                return Optional.empty();
+            }
+            // Real paths, because the two may be reached through different symbolic links.
+            Path directory = lock.toAbsolutePath().resolveSibling(".").toRealPath();
+            return Optional.of(new SourceLine(directory.relativize(line.file().toRealPath()), line.number()));
+        } catch (IOException | RuntimeException | LinkageError e) {
+            // The file is on another drive, or the build tool hides javac's API. The script then names the record.
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,288 @@
+package dev.wirecord.processor.lock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.processor.fixture.Sources;
+import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.support.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The notes about a whole change, which the processor writes into its receipt for the CI script. */
+@Tag("slow")
+class ReviewNotesTest extends LockFixture {
+
+    /** A line of the receipt. */
+    private record Note(String age, String file, String line, String record, String topic, String text) {
+
+        static Note parse(String line) {
+            String[] columns = line.split("\t", -1);
+            assertEquals(6, columns.length, line);
+            return new Note(columns[0], columns[1], columns[2], columns[3], columns[4], columns[5]);
+        }
+    }
+
+    private Path source() {
+        return folder.resolve("src/Order.java");
+    }
+
+    private Workspace workspace(String... options) throws IOException {
+        // All types of a test are in one file.
+        return clean(options)
+                .withOption("-proc:only")
+                .withOption("-Xlint:-auxiliaryclass")
+                .withOption("-Werror");
+    }
+
+    /** Builds an edit as its author does, and returns the compiler's output. */
+    private String build(String declarations) throws IOException {
+        return build(workspace(), declarations);
+    }
+
+    private String build(Workspace workspace, String declarations) throws IOException {
+        Files.createDirectories(source().getParent());
+        Files.writeString(
+                source(),
+                "package shop; import dev.wirecord.annotation.*; import dev.wirecord.type.*; import java.util.*;\n"
+                        + declarations
+                                .replace("NAMED", "@KafkaEvent(byName = true) record")
+                                .replace("EVENT", "@KafkaEvent record")
+                                .replaceAll("VERSIONS([\\d-]+)", "@KafkaEvent(versions = \"$1\") record")
+                                .replaceAll("TAG(\\d)", "@KafkaField(tag = $1)")
+                                .replaceAll("#(\\d)", "@KafkaCode($1)"));
+        String log = workspace.compile(source());
+        assertFalse(log.contains("error:"), log);
+        return log;
+    }
+
+    private void release(String declarations) throws IOException {
+        build(declarations);
+        Files.copy(lock(), folder.resolve("base"));
+    }
+
+    private void regenerate(String declarations) throws IOException {
+        Files.delete(lock());
+        build(declarations);
+    }
+
+    private List<Note> review(String... overrides) throws IOException {
+        return review(workspace(), overrides);
+    }
+
+    /** Builds as the CI script does, which must pass and print no note of the lock itself. */
+    private List<Note> review(Workspace workspace, String... overrides) throws IOException {
+        Files.writeString(folder.resolve("base.overrides"), "# rules 2\n" + String.join("\n", overrides));
+        String log = workspace
+                .withOption("-Awirecord.lock.mode=strict")
+                .withOption("-Awirecord.lock.base=" + folder.resolve("base"))
+                .compile(source());
+        assertFalse(log.contains("error:") || log.contains("[Lock"), log);
+        List<String> receipt = Files.readAllLines(folder.resolve("base.checked"));
+        assertEquals("# rules 2", receipt.get(0));
+        return receipt.stream().skip(1).map(Note::parse).toList();
+    }
+
+    /** Returns the id and the first word of each note. */
+    private static String summary(List<Note> notes) {
+        return notes.stream()
+                .map(note -> note.text.replaceFirst("\\[(\\w+)] (\\S+).*", "$1 $2"))
+                .collect(Collectors.joining(", "));
+    }
+
+    @Test
+    @Tag("core")
+    void eachNoteHasTheLineAndTextThatJavacPrintedForTheAuthor() throws IOException {
+        release("""
+                EVENT Order(String email, List<String> tags, TaggedFields unknown) {}
+                NAMED Refund(String id, int cents) {}
+                """);
+        String log = build("""
+                @KafkaEvent(
+                        versions = "1-2")
+                record Order(
+                        @KafkaField(versions = "1+")
+                        String phone,
+                        List<String> tags) {}
+
+                @KafkaEvent(byName = true)
+                record Refund(String id,
+                        Integer cents) {}
+                """);
+
+        List<Note> notes = review();
+
+        assertEquals(
+                "LockRenamed Field, LockVersionNew Version, LockMeaning cents, TaggedFieldsRemoved Order",
+                summary(notes));
+        assertEquals(
+                Page.matches("Order\\.java:(\\d+: Note: .*)", log).stream()
+                        .sorted()
+                        .toList(),
+                notes.stream()
+                        .map(note -> note.line + ": Note: " + note.text)
+                        .sorted()
+                        .toList());
+        notes.forEach(note -> assertEquals("src/Order.java", note.file));
+    }
+
+    @Test
+    void theNotesCoverAllBuildsOfAChangeButNoEditThatItUndoes() throws IOException {
+        release("EVENT Order(String email, String city) {}");
+        assertEquals(List.of(), review());
+
+        build("EVENT Order(String phone, String town) {}");
+        build("EVENT Order(String phone, String city, TAG0 String note) {}");
+
+        assertEquals("LockTagDropped note, LockRenamed Field", summary(review()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            EVENT Order(S s) {} enum S { A } | EVENT Order(S s) {} enum S { A, B } | LockNameNew B | Upgrade all readers before you write it.
+            EVENT Order(S s) {} enum S { #0 A } | EVENT Order(S s) {} enum S { #0 A, #1 B } | LockCodeNew B | Upgrade all readers before you write it.
+            NAMED Order(P p) {} sealed interface P { record A() implements P {} } | NAMED Order(P p) {} sealed interface P { record A() implements P {} record B() implements P {} } | LockCodeNew B | Upgrade all readers before you write it.
+            EVENT Order(Set<L> l) {} record L(int a) {} | EVENT Order(Set<L> l) {} record L(int a, TAG0 int b) {} | LockSetElement b | Check that it is safe for released programs and stored values.
+            """)
+    void anErrorThatARegeneratedLockHidesIsANote(String released, String edited, String expected, String advice)
+            throws IOException {
+        release(released);
+        regenerate(edited);
+
+        List<Note> notes = review();
+
+        assertEquals(expected, summary(notes));
+        assertTrue(notes.get(0).text.endsWith(". " + advice), notes.toString());
+        assertFalse(notes.get(0).text.contains("add the line"), notes.toString());
+    }
+
+    @Test
+    void suchAnErrorHidesNoOtherNote() throws IOException {
+        release("EVENT Order(S s) {} enum S { A }");
+        regenerate("VERSIONS1-2 Order(S s) {} enum S { A, B }");
+
+        assertEquals("LockNameNew B, LockVersionNew Version", summary(review()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            VERSIONS1-2 Order(String email, L l) {} record L(String city) {} | VERSIONS2 Order(String phone, L l) {} record L(String town) {} | Order | LockRenamed Field, LockRenamed Field
+            VERSIONS1-2 Order(int a) {} | VERSIONS2-3 Order(int a) {} | Order | LockVersionNew Version
+            EVENT Order(int gone, L l, String email) {} record L(String city) {} | EVENT Order(L l, String phone) {} record L(String town) {} | Order | LockRenamed Field, LockRenamed Field
+            EVENT Order(int a, long b) {} | EVENT Order(long b, int added, int a, TAG0 int c) {} | Order | LockTagDropped c
+            EVENT Order(L l) {} record L(int gone, M m) {} record M(int a) {} | EVENT Order(L l) {} record L(M m) {} record M(int b) {} | Order.L | LockRenamed Field
+            EVENT Order(String email) {} | EVENT Order(String phone) {} | Order Order.Email | LockRenamed Field
+            EVENT Order(List<L> l) {} record L(String city) {} | EVENT Order(Set<L> l) {} record L(String town) {} | Order.L | LockRenamed Field
+            EVENT Order(L l) {} record L(String city) {} | EVENT Order(List<L> l) {} record L(String town) {} | Order.L | LockRenamed Field
+            EVENT Order(List<String> a) {} | EVENT Order(Set<String> b) {} | Order.A | LockRenamed Field
+            EVENT Order(int a, String email) {} | EVENT Order(long a, String phone) {} | Order.A | LockRenamed Field
+            EVENT Order(S s) {} enum S { A, B } | EVENT Order(S s) {} enum S { A, C } | Order.S | LockNameNew C
+            NAMED Order(S s) {} enum S { #0 A, #1 B } | NAMED Order(S s) {} enum S { #1 A, #0 B, #2 C } | Order.S.Value | LockCodeNew C
+            EVENT Order(TAG0 int a) {} | EVENT Order(TAG0 int b, TAG1 int a) {} | Order.A | LockTagDropped a
+            EVENT Order(TAG0 int gone, String email) {} | EVENT Order(String phone) {} | Order.Gone | LockRenamed Field
+            NAMED Order(String gone, int a) {} | NAMED Order(Integer a) {} | Order.Gone | LockMeaning a
+            EVENT Order(String a) {} | NAMED Order(String a) {} | Order | ''
+            """)
+    void anOverrideSilencesOnlyTheDifferenceThatItWaives(String released, String edited, String names, String expected)
+            throws IOException {
+        release(released);
+        regenerate(edited);
+
+        assertEquals(
+                expected, summary(review(names.replace("Order", "shop.Order").split(" ", -1))));
+    }
+
+    @Test
+    void anOverrideSilencesTheNoteAboutItsRemovedField() throws IOException {
+        release("NAMED Order(String gone, int a) {}");
+        assertTrue(build("NAMED Order(Integer a) {}").contains("[LockFieldRemoved]"));
+
+        assertEquals("LockMeaning a", summary(review("shop.Order.Gone")));
+    }
+
+    @Test
+    void theNotesAboutOneConstantHaveOneTopic() throws IOException {
+        String events = "EVENT Order(S s, T t) {} NAMED Refund(List<S> all) {} EVENT Stock(Map<S, T> map) {} ";
+        release(events + "enum S { A } enum T { A, @KafkaUnknown U }");
+        regenerate(events + "enum S { A, B } enum T { A, B, @KafkaUnknown U }");
+
+        String rejected = "LockNameNew shop.S.B";
+        String closed = "LockEnumClosed shop.T.B";
+        assertEquals(
+                List.of(rejected, closed, rejected, rejected, closed),
+                review().stream().map(Note::topic).toList());
+    }
+
+    @Test
+    void aRecordOfAnotherModuleHasItsNameButNoFile() throws IOException {
+        Workspace library = new Workspace(Files.createDirectory(folder.resolve("library")));
+        assertCompiles(library, Sources.source("lib.Customer", "public record Customer(String email) {}"));
+        build(workspace().with(library), "EVENT Order(lib.Customer customer) {}");
+        Files.copy(lock(), folder.resolve("base"));
+        assertCompiles(library, Sources.source("lib.Customer", "public record Customer(String phone) {}"));
+        build(workspace().with(library), "EVENT Order(lib.Customer customer) {}");
+
+        Note note = review(workspace().with(library)).get(0);
+
+        assertEquals(List.of("-", "-", "lib.Customer"), List.of(note.file, note.line, note.record));
+    }
+
+    @Test
+    void aNoteThatEveryBuildPrintsIsUndated() throws IOException {
+        release("EVENT Order(String email, TaggedFields unknown) {}");
+        build("EVENT Order(String phone) {}");
+
+        List<Note> notes = review();
+
+        assertEquals("LockRenamed Field, TaggedFieldsRemoved Order", summary(notes));
+        assertEquals(List.of("new", "undated"), notes.stream().map(Note::age).toList());
+    }
+
+    @Test
+    void aRenamedEventKeepsItsNotes() throws IOException {
+        release("EVENT Order(String email) {}");
+        regenerate("@KafkaEvent(name = \"Order\") record Purchase(String phone) {}");
+
+        assertEquals("LockRenamed Field", summary(review()));
+    }
+
+    @Test
+    void aRenamedRequestHasTheNoteOfItsAuthor() throws IOException {
+        String request =
+                "@KafkaMessage(type = MessageType.REQUEST, apiKey = 1100, versions = \"0\") record %s(int a) {}";
+        release(request.formatted("OrderRequest"));
+        assertTrue(build(request.formatted("PurchaseRequest")).contains("[LockRenamed] Message"));
+
+        assertEquals("LockRenamed Message", summary(review()));
+    }
+
+    @Test
+    void aControlCharacterInANoteStartsNoLineOrColumn() throws IOException {
+        release("@KafkaEvent class Order { public int a; }");
+        build("@KafkaEvent class Order { public int a; TAG0 public String b = \"x\\t\\n\\033\\205\\ud800\"; }");
+
+        List<Note> notes = review();
+
+        assertEquals("LockTagDropped b, LockInitializer b", summary(notes));
+        assertTrue(notes.get(1).text.chars().noneMatch(Character::isISOControl), notes.toString());
+    }
+
+    @Test
+    void theReceiptStaysEmptyForAScriptThatWritesNoOverrides() throws IOException {
+        release("EVENT Order(String email) {}");
+        build("EVENT Order(String phone) {}");
+
+        Workspace strict = workspace("-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + folder.resolve("base"));
+
+        assertEquals("", strict.compile(source()));
+        assertEquals("", Files.readString(folder.resolve("base.checked")));
+    }
+}
