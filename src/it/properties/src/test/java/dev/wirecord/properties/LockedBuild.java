@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
 
@@ -24,6 +25,7 @@ import javax.tools.JavaFileObject;
  * package of its own and {@link NumberedNames}.
  *
  * <p>Each build is also compared with the lock of the first one, which must not object to any edit that the lock accepts.
+ * It is then repeated as in CI, with the lock before it as the base, and must list the same notes.
  */
 final class LockedBuild implements AutoCloseable {
 
@@ -69,6 +71,9 @@ final class LockedBuild implements AutoCloseable {
             compilation = Compilations.compile(prepare(remaining), options());
         } while (removeFailed(compilation, remaining, errors));
         Path jar = CompiledDeclarations.jar(compilation, folder.resolve(loaders.size() + ".jar"));
+        if (!blocks.isEmpty()) {
+            checkCiNotes(remaining, compilation);
+        }
         readLock();
         URLClassLoader loader =
                 new URLClassLoader(new URL[] {jar.toUri().toURL()}, getClass().getClassLoader());
@@ -84,6 +89,19 @@ final class LockedBuild implements AutoCloseable {
             results.add(result);
         }
         return results;
+    }
+
+    /** Checks the notes that CI lists for a build that has just updated the lock. */
+    private void checkCiNotes(List<Declaration> declarations, Compilation build) throws IOException {
+        Path before = folder.resolve("before.lock");
+        write(before, blocks, declarations);
+        CiNotes ci = new CiNotes(sources(declarations), lock, before);
+        for (Declaration declaration : declarations) {
+            List<String> notes = allTexts(build, declaration, true)
+                    .filter(note -> isFromLock(note) || note.startsWith("[TaggedFieldsRemoved]"))
+                    .toList();
+            ci.assertRepeats(notes, declaration, blocks(declaration) + printer.apply(declaration));
+        }
     }
 
     /** Reverts a message's source and block to its first release, and returns the errors of a comparison with its latest block. */
@@ -131,6 +149,10 @@ final class LockedBuild implements AutoCloseable {
             throws IOException {
         write(lock, locked, declarations);
         write(base, earlier, declarations);
+        return sources(declarations);
+    }
+
+    private List<JavaFileObject> sources(List<Declaration> declarations) {
         List<JavaFileObject> sources = new ArrayList<>();
         for (Declaration declaration : declarations) {
             ClassName message = declaration.body().name();
@@ -170,14 +192,18 @@ final class LockedBuild implements AutoCloseable {
 
     /** Returns the notes of the lock, or else the errors and warnings, for the source file of a declaration. */
     private static List<String> texts(Compilation compilation, Declaration declaration, boolean notes) {
+        return allTexts(compilation, declaration, notes)
+                .filter(text -> !notes || isFromLock(text))
+                .toList();
+    }
+
+    private static Stream<String> allTexts(Compilation compilation, Declaration declaration, boolean notes) {
         String directory = declaration.body().name().packageName() + "/";
         return compilation.diagnostics().stream()
                 .filter(each -> (each.getKind() == Diagnostic.Kind.NOTE) == notes)
                 .filter(each ->
                         each.getSource() != null && ("/" + each.getSource().getName()).contains("/" + directory))
-                .map(each -> each.getMessage(Locale.ROOT))
-                .filter(text -> !notes || isFromLock(text))
-                .toList();
+                .map(each -> each.getMessage(Locale.ROOT));
     }
 
     static boolean isFromLock(String diagnostic) {

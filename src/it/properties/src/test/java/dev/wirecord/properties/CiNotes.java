@@ -1,0 +1,75 @@
+package dev.wirecord.properties;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.testing.compile.Compilation;
+import dev.wirecord.support.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.JavaFileObject;
+
+/** The notes that CI lists for a change, with an override for each difference that needs one. */
+final class CiNotes {
+
+    /** The notes about the edits that a build accepts, but for which CI requires an override. */
+    private static final String WAIVED = "\\[LockFieldRemoved] .*|\\[LockRenamed] Adapter .*"
+            + "|\\[LockBytesChange] .* (became a Map|became a KafkaError|is no longer a KafkaError),.*";
+
+    private static final int RECORD_COLUMN = 3;
+    private static final int TEXT_COLUMN = 5;
+
+    private final List<String> overrides;
+    private final List<String[]> receipt;
+
+    /** Compiles the sources as {@code check-lock.sh} does. */
+    CiNotes(List<JavaFileObject> sources, Path lock, Path base) throws IOException {
+        Compilation first = check(sources, lock, base, List.of());
+        overrides = first.errors().stream()
+                .flatMap(error -> Page.matches("([\\w.]+): <reason>", error.getMessage(Locale.ROOT)).stream())
+                .toList();
+        Compilation last = overrides.isEmpty() ? first : check(sources, lock, base, overrides);
+        assertEquals(List.of(), last.errors());
+        receipt = Files.readAllLines(Path.of(base + ".checked")).stream()
+                .skip(1)
+                .map(line -> line.split("\t", -1))
+                .toList();
+    }
+
+    private static Compilation check(List<JavaFileObject> sources, Path lock, Path base, List<String> overrides)
+            throws IOException {
+        Files.deleteIfExists(Path.of(base + ".checked"));
+        Files.writeString(Path.of(base + ".overrides"), "# rules 2\n" + String.join("\n", overrides));
+        return Compilations.compile(
+                sources,
+                "-proc:only",
+                CompiledDeclarations.PROVIDER_OPTION,
+                "-Awirecord.lock=" + lock,
+                "-Awirecord.lock.mode=strict",
+                "-Awirecord.lock.base=" + base);
+    }
+
+    /** Checks that CI lists the notes that the author got for a message, except those about a waived difference. */
+    void assertRepeats(List<String> authorsNotes, Declaration message, Object source) {
+        String prefix = message.body().name().packageName() + ".";
+        Set<String> listed = normalized(receipt.stream()
+                .filter(columns -> columns[RECORD_COLUMN].startsWith(prefix))
+                .map(columns -> columns[TEXT_COLUMN]));
+        boolean hasOverride = overrides.stream().anyMatch(name -> name.startsWith(prefix));
+        // The author's build has another base, whose notes are not about this edit.
+        Set<String> expected = normalized(authorsNotes.stream().filter(note -> !note.startsWith("[LockBase")));
+        expected.removeIf(note -> hasOverride && note.matches(WAIVED) && !listed.contains(note));
+        assertEquals(expected, listed, () -> "the notes in CI, with the overrides " + overrides + ", for\n" + source);
+    }
+
+    /** Puts each note on one line. */
+    private static Set<String> normalized(Stream<String> notes) {
+        return notes.map(note -> note.replaceAll("\\s+", " ")).collect(Collectors.toCollection(TreeSet::new));
+    }
+}
