@@ -1,5 +1,6 @@
 #!/bin/sh
 # Builds the project, and compares each committed wire.lock with that of an earlier commit.
+# Ends with the lock's notes about the whole change, for its reviewer.
 # Run it in the directory of the top-level build file:
 #
 #     BASE=origin/main sh check-lock.sh [PATHSPEC...]
@@ -119,6 +120,81 @@ check_receipts() {
     done
 }
 
+# Succeeds if the change may have caused a note whose edit no lock records, such as the removal of TaggedFields.
+may_have_caused() {
+    [ -n "$(git diff-tree -r --name-only "$base" HEAD -- ":(top,literal)$1")" ] ||
+        [ -n "$(git diff-tree -r --name-only -G TaggedFields "$base" HEAD -- ':/*.java' ':/*.kt')" ]
+}
+
+# Prints the notes in the receipts, with tabs between the columns: file from the repository's root, line, record, topic, text.
+read_notes() {
+    tab=$(printf '\t')
+    for lock in $locks; do
+        while IFS=$tab read -r age source line record topic text; do
+            [ -n "$text" ] || continue
+            # Git prints nothing for a file that is not committed, and fails for one outside the repository.
+            file=$(git ls-files --full-name -- ":(literal)$(dirname "./$lock")/$source" 2>/dev/null) || :
+            # Notes about one constant have a topic. Others are the same only if their record and text are.
+            [ "$topic" != - ] || topic="$record $text"
+            if [ "$line" = - ] || [ -z "$file" ]; then
+                # The record is generated, or comes from another module.
+                file=$prefix$lock line=1 text="${text%%] *}] $record: ${text#*] }"
+            fi
+            if [ "$age" = new ] || may_have_caused "$file"; then
+                printf '%s\t%s\t%s\t%s\t%s\n' "$file" "$line" "$record" "$topic" "$text"
+            fi
+        done <"$lock.base.checked"
+    done
+}
+
+# Keeps the first note of each topic, and adds the other records to it. Prints file, line and text.
+merge_notes() {
+    LC_ALL=C awk -F'\t' '
+        !($4 in number) { number[$4] = ++count; note[count] = $1 FS $2 FS $5; named[$4, $3] = 1 }
+        !(($4, $3) in named) { named[$4, $3] = 1; others[number[$4]] = others[number[$4]] ", " $3 }
+        END {
+            for (i = 1; i <= count; i++)
+                print note[i] (others[i] == "" ? "" : " The same applies to " substr(others[i], 3) ".")
+        }'
+}
+
+# GitHub makes annotations of a step's first ten notices, and only logs the others.
+print_annotations() {
+    LC_ALL=C awk -F'\t' '
+        function data(text) { gsub(/%/, "%25", text); return text }
+        function property(text) { text = data(text); gsub(/:/, "%3A", text); gsub(/,/, "%2C", text); return text }
+        { notice[NR] = "::notice file=" property($1) ",line=" $2 "::" data($1 ":" $2 ": " $3) }
+        END {
+            for (i = 1; i <= NR; i++) {
+                if (i == 10 && NR > 10) print "::notice::The wire lock has " (NR - 9) " more notes. See the job summary."
+                print notice[i]
+            }
+        }'
+}
+
+# GitHub finds no Markdown, mentions or links in a code element. It drops a summary that exceeds 1 MiB.
+print_summary() {
+    printf '\n### %s\n\n' "$title"
+    LC_ALL=C awk -F'\t' '
+        { gsub(/&/, "\\&amp;"); gsub(/</, "\\&lt;"); gsub(/>/, "\\&gt;") }
+        { html = "<p><code>" $1 ":" $2 ": " $3 "</code></p>"; size += length(html) + 1 }
+        size <= 900000 { print html }
+        END { print (size > 900000 ? "<p>The log of this step has the remaining notes.</p>\n" : "") }'
+}
+
+print_notes() {
+    notes=$(read_notes | merge_notes)
+    [ -n "$notes" ] || return 0
+    title='Review these notes of the wire lock'
+    echo "$title:"
+    if [ -z "${GITHUB_STEP_SUMMARY:-}" ]; then
+        printf '%s\n' "$notes" | LC_ALL=C awk -F'\t' '{ print $1 ":" $2 ": " $3 }'
+    else
+        printf '%s\n' "$notes" | print_annotations
+        printf '%s\n' "$notes" | print_summary >>"$GITHUB_STEP_SUMMARY"
+    fi
+}
+
 prefix=$(git rev-parse --show-prefix)
 base=$(resolve_base)
 require_committed_files "$@"
@@ -135,3 +211,5 @@ write_files
 [ "$BASE" = none ] || echo "The base commit is $base."
 build
 check_receipts
+# Notes never fail the check.
+print_notes || :

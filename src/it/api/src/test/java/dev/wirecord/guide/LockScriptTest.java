@@ -162,10 +162,6 @@ class LockScriptTest extends LockScriptFixture {
         assertTrue(released.output().contains("Note: [LockBaseChanged]"), released.output());
     }
 
-    private void commit(String edit) throws Exception {
-        assertPasses(edit + " && git add -A && git commit -q --allow-empty -m Edit");
-    }
-
     private String check(String setup) throws Exception {
         Result result = run(PRINTING_BUILD + setup + "\n" + SCRIPT);
         assertEquals(0, result.status(), result.output());

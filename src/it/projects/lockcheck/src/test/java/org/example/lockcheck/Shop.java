@@ -43,7 +43,7 @@ final class Shop {
         succeed("git init -q -b main .. && git config user.name Test && git config user.email test@example.com");
     }
 
-    private void addModule(String name) throws IOException {
+    void addModule(String name) throws IOException {
         writePom(name, "<parent>" + coordinates("shop") + "</parent>");
         write(name + "/src/main/java/Main.java", "class Main {}");
         write(name + "/src/test/java/Fixtures.java", "class Fixtures {}");
@@ -102,8 +102,9 @@ final class Shop {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        // A Git hook or the enclosing Maven build would otherwise point the tools to its own project.
-        shell.environment().keySet().removeIf(name -> name.startsWith("GIT_") || name.endsWith("BASEDIR"));
+        // A Git hook or the enclosing Maven build would otherwise point the tools to its own project, and GitHub
+        // would show the notes of these builds.
+        shell.environment().keySet().removeIf(name -> name.matches("GIT_.*|GITHUB_.*|.*BASEDIR"));
         shell.environment()
                 .putAll(Map.of(
                         "MAVEN",
