@@ -23,6 +23,7 @@ jobs:
           server-id: team
           server-username: MAVEN_USERNAME
           server-password: MAVEN_PASSWORD
+      # The script shows the notes of the wire lock as annotations, and in the job summary.
       - run: sh check-lock.sh
         env:
           MAVEN_USERNAME: ${{ secrets.MAVEN_USERNAME }}
