@@ -1,6 +1,7 @@
 package dev.wirecord.properties;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.testing.compile.Compilation;
 import dev.wirecord.support.Page;
@@ -40,6 +41,8 @@ final class CiNotes {
                 .skip(1)
                 .map(line -> line.split("\t", -1))
                 .toList();
+        receipt.forEach(
+                columns -> assertFalse(columns[TEXT_COLUMN].startsWith("[InternalError]"), columns[TEXT_COLUMN]));
     }
 
     private static Compilation check(List<JavaFileObject> sources, Path lock, Path base, List<String> overrides)
@@ -52,20 +55,34 @@ final class CiNotes {
                 CompiledDeclarations.PROVIDER_OPTION,
                 "-Awirecord.lock=" + lock,
                 "-Awirecord.lock.mode=strict",
-                "-Awirecord.lock.base=" + base);
+                "-Awirecord.lock.base=" + base,
+                "-Xmaxerrs",
+                "10000");
     }
 
     /** Checks that CI lists the notes that the author got for a message, except those about a waived difference. */
     void assertRepeats(List<String> authorsNotes, Declaration message, Object source) {
-        String prefix = message.body().name().packageName() + ".";
-        Set<String> listed = normalized(receipt.stream()
-                .filter(columns -> columns[RECORD_COLUMN].startsWith(prefix))
-                .map(columns -> columns[TEXT_COLUMN]));
-        boolean hasOverride = overrides.stream().anyMatch(name -> name.startsWith(prefix));
+        Set<String> listed = listed(message);
+        boolean hasOverride = hasOverride(message);
         // The author's build has another base, whose notes are not about this edit.
         Set<String> expected = normalized(authorsNotes.stream().filter(note -> !note.startsWith("[LockBase")));
         expected.removeIf(note -> hasOverride && note.matches(WAIVED) && !listed.contains(note));
         assertEquals(expected, listed, () -> "the notes in CI, with the overrides " + overrides + ", for\n" + source);
+    }
+
+    /** Returns the notes about the types of a message. */
+    Set<String> listed(Declaration message) {
+        return normalized(receipt.stream()
+                .filter(columns -> isOf(message, columns[RECORD_COLUMN]))
+                .map(columns -> columns[TEXT_COLUMN]));
+    }
+
+    boolean hasOverride(Declaration message) {
+        return overrides.stream().anyMatch(name -> isOf(message, name));
+    }
+
+    private static boolean isOf(Declaration message, String name) {
+        return name.startsWith(message.body().name().packageName() + ".");
     }
 
     /** Puts each note on one line. */

@@ -1,9 +1,12 @@
 package dev.wirecord.properties;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.properties.EvolutionCounts.Outcome;
 import dev.wirecord.properties.LockedBuild.Result;
+import dev.wirecord.properties.RandomEdits.Plan;
 import dev.wirecord.properties.RandomEdits.Step;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>A second test edits two branches, and merges their sources and locks. {@code CheckedCopies} makes copies with
  * changed types and names: each one that {@code copyOf} accepts must read the right values.
+ *
+ * <p>{@code LockedBuild} also checks that CI lists the same notes for each build as its author has got.
  *
  * <p>A seed is one batch of about 300 edits; a failure prints it with each generation's source and edit. After a change
  * to the lock, add its edit to {@code Edit}, and run this test with {@code -Dproperties.seconds=600}.
@@ -131,6 +136,39 @@ class EvolutionTest {
     @Test
     void aCopyThatItsCheckAcceptsReadsEveryGenerationRight() {
         Cases.check(1, each -> new CheckedCopies(each, folder).check());
+    }
+
+    /** Regenerating the lock hides an edit from the build, so CI must require an override for it, or list a note. */
+    @Test
+    void aRejectedEditReachesTheReviewerAfterTheLockIsRegenerated() {
+        Cases.check(1, this::checkRegenerated);
+    }
+
+    private void checkRegenerated(Case each) throws IOException {
+        List<Plan> plans = new ArrayList<>();
+        for (Edit edit : Edit.values()) {
+            if (edit.acceptance == Edit.Acceptance.NOT_REQUIRED) {
+                plans.add(new RandomEdits(each.random(), "p" + plans.size()).plan(List.of(edit)));
+            }
+        }
+        try (LockedBuild build = new LockedBuild(folder)) {
+            build.compile(plans.stream().map(Plan::first).toList());
+            List<Declaration> edited = plans.stream()
+                    .map(plan -> plan.steps().get(0).declaration())
+                    .toList();
+            List<Result> results = build.compile(edited);
+            List<Declaration> rejected = edited.stream()
+                    .filter(one -> outcome(results.get(edited.indexOf(one))) == Outcome.REJECTED_BY_LOCK)
+                    .toList();
+            assertFalse(rejected.isEmpty());
+            CiNotes ci = build.regenerate(rejected);
+            for (Declaration declaration : rejected) {
+                each.input("the lock and the source", build.blocks(declaration) + new DeclarationSource(declaration));
+                assertTrue(
+                        ci.hasOverride(declaration) || !ci.listed(declaration).isEmpty(),
+                        results.get(edited.indexOf(declaration)).errors().toString());
+            }
+        }
     }
 
     private void checkAdvice(Case each) throws IOException, ReflectiveOperationException {

@@ -93,15 +93,29 @@ final class LockedBuild implements AutoCloseable {
 
     /** Checks the notes that CI lists for a build that has just updated the lock. */
     private void checkCiNotes(List<Declaration> declarations, Compilation build) throws IOException {
-        Path before = folder.resolve("before.lock");
-        write(before, blocks, declarations);
-        CiNotes ci = new CiNotes(sources(declarations), lock, before);
+        CiNotes ci = ciNotes(declarations);
         for (Declaration declaration : declarations) {
             List<String> notes = allTexts(build, declaration, true)
                     .filter(note -> isFromLock(note) || note.startsWith("[TaggedFieldsRemoved]"))
                     .toList();
             ci.assertRepeats(notes, declaration, blocks(declaration) + printer.apply(declaration));
         }
+    }
+
+    /** Builds the declarations without their blocks, as after deleting the lock, and checks the result as CI does. */
+    CiNotes regenerate(List<Declaration> declarations) throws IOException {
+        Compilation build = Compilations.compile(prepare(declarations, Map.of(), Map.of()), options());
+        if (!build.errors().isEmpty()) {
+            throw new AssertionError("a declaration does not compile without a lock: " + build.errors());
+        }
+        return ciNotes(declarations);
+    }
+
+    /** Checks the lock file as CI does, with the blocks of the previous build as its base. */
+    private CiNotes ciNotes(List<Declaration> declarations) throws IOException {
+        Path before = folder.resolve("before.lock");
+        write(before, blocks, declarations);
+        return new CiNotes(sources(declarations), lock, before);
     }
 
     /** Reverts a message's source and block to its first release, and returns the errors of a comparison with its latest block. */
