@@ -58,7 +58,7 @@ public final class WirecordSerde<T> implements Serde<T>, Serializable {
      * If {@link #VALUE_CLASS_CONFIG} is not set, such a record has the class of its source topic, and any other record of an
      * unlisted topic is an error. If that config is set, the source topic counts only in a topic with the framework's default
      * name, such as {@code dead-letter-topic-orders}. The manual's page on the serde has all rules, under "Retry and dead
-     * letter topics", and under "Share consumers" for the dead letters that a broker writes.
+     * letter topics", and under "Dead letters of a share group".
      */
     public static final String VALUE_TOPICS_CONFIG = "wirecord.value.topics";
 
