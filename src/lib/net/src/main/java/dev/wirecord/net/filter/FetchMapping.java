@@ -41,6 +41,7 @@ final class FetchMapping {
 
     private boolean hasFailure;
     private boolean needsFullFetch;
+    private int passedBytes;
 
     FetchMapping(Request request, SelectedTopics selected, BatchMapper batches) {
         this.request = request;
@@ -54,13 +55,19 @@ final class FetchMapping {
         FetchResponse body = (FetchResponse) frame.body();
         FetchRequest fetch = (FetchRequest) plain.body();
         FetchedBatches.runInTurn(tasks(body, fetchOffsets(fetch)));
+        FetchSize size = context.state().fetchSize();
+        // The records of a failed partition come again, and could fill a lowered response.
+        if (!hasFailure) {
+            size.adjust(batches.usage(), passedBytes);
+        }
         if (mapped.isEmpty()) {
             return response;
         }
         FetchResponse result = needsFullFetch ? resetSession(body) : withMapped(body);
         Response changed = Response.encode(plain, frame.header(), result).with(request);
         // The broker responds at once while the failed records are there, so an idle consumer would spin.
-        if (hasFailure && !needsFullFetch && !hasRecords(result)) {
+        // After a lowered fetch, other partitions may still have records.
+        if (hasFailure && !needsFullFetch && !hasRecords(result) && !size.isLowered()) {
             context.backOff();
         }
         return changed;
@@ -116,6 +123,7 @@ final class FetchMapping {
                         : batches.map(topic, batch, offset -> offset >= from, true);
                 if (result.failures().isEmpty()) {
                     passed.add(result);
+                    passedBytes += batch.sizeInBytes();
                     continue;
                 }
                 failure = result.failures().get(0);

@@ -12,9 +12,10 @@ record FilterState(
         TopicNames topicNames,
         ShareSession shareSession,
         RejectedPartitions rejectedPartitions,
-        WithheldAssignment withheldAssignment) {
+        WithheldAssignment withheldAssignment,
+        FetchSize fetchSize) {
 
     FilterState() {
-        this(new TopicNames(), new ShareSession(), new RejectedPartitions(), new WithheldAssignment());
+        this(new TopicNames(), new ShareSession(), new RejectedPartitions(), new WithheldAssignment(), new FetchSize());
     }
 }

@@ -6,7 +6,6 @@ import dev.wirecord.kafka.ShareFetchRequest;
 import dev.wirecord.net.internal.fetch.ShareSession;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
@@ -47,8 +46,10 @@ public final class RecordFilter implements Filter {
      * piece has the whole filter timeout. After 256 MiB in all, or 16 times the limit if that is more, the remaining
      * partitions get MESSAGE_TOO_LARGE.
      *
-     * <p>In a shortened fetch, the first partition is chosen at random so that none starves. For a share consumer the
-     * filter also lowers the size of later fetches, because each deferred record loses a delivery attempt.
+     * <p>In a shortened fetch, the first partition is chosen at random so that none starves. The filter then lowers the
+     * {@code MaxBytes} of later fetches, because the broker sends each deferred record again, and in a share group the
+     * record loses a delivery attempt. Later filters and the broker see the lower value. Fetch requests stay unchanged on
+     * a connection that has also fetched a topic which the filter does not select.
      *
      * @throws IllegalArgumentException if the limit is not positive
      */
@@ -73,24 +74,34 @@ public final class RecordFilter implements Filter {
                             : new ProduceMapping(request, selected, context, () -> batches(onProduce, context))
                                     .send(next));
         }
-        if (api == ApiKeys.FETCH) {
-            return fetch(
-                    request,
-                    context,
-                    next,
-                    (selected, response) -> new FetchMapping(request, selected, batches(onFetch, context))
-                            .apply(response, StepContext.of(context)));
-        }
+        return api == ApiKeys.FETCH ? fetch(request, context, next) : shareFetch(request, context, next);
+    }
+
+    private CompletionStage<Response> fetch(Request request, FilterContext context, Next next) {
+        // A filter that calls this one may pass a custom context, which has no state.
+        FetchSize size = context instanceof StepContext step ? step.state().fetchSize() : new FetchSize();
+        return size.send(request, next)
+                .thenCompose(response -> select(request, response, context).thenApply(selected -> {
+                    size.noteTopics(selected);
+                    return selected.isEmpty()
+                            ? response
+                            : new FetchMapping(request, selected, batches(onFetch, context))
+                                    .apply(response, StepContext.of(context));
+                }));
+    }
+
+    private CompletionStage<Response> shareFetch(Request original, FilterContext context, Next next) {
         StepContext step = StepContext.of(context);
         ShareSession session = step.shareSession();
-        return fetch(
-                session.hasAmendments()
-                        ? request.withCatalogBody(session.amend(request.catalogBody(ShareFetchRequest.class)))
-                        : request,
-                context,
-                next,
-                (selected, response) ->
-                        new ShareFetchMapping(request, selected, batches(onFetch, context)).apply(response, step));
+        Request request = session.hasAmendments()
+                ? original.withCatalogBody(session.amend(original.catalogBody(ShareFetchRequest.class)))
+                : original;
+        return next.send(request)
+                .thenCompose(response -> select(request, response, context)
+                        .thenApply(selected -> selected.isEmpty()
+                                ? response
+                                : new ShareFetchMapping(original, selected, batches(onFetch, context))
+                                        .apply(response, step)));
     }
 
     /** Returns whether a mapper gets the records of an API. */
@@ -103,12 +114,8 @@ public final class RecordFilter implements Filter {
     }
 
     /** Selects by the topics of the response, because a request in a session names only what has changed. */
-    private CompletionStage<Response> fetch(
-            Request request, FilterContext context, Next next, BiFunction<SelectedTopics, Response, Response> mapping) {
-        return next.send(request)
-                .thenCompose(response -> SelectedTopics.resolve(
-                                response.entities(schemas(request)), topics, request, context)
-                        .thenApply(selected -> selected.isEmpty() ? response : mapping.apply(selected, response)));
+    private CompletionStage<SelectedTopics> select(Request request, Response response, FilterContext context) {
+        return SelectedTopics.resolve(response.entities(schemas(request)), topics, request, context);
     }
 
     private static CodecRegistry schemas(Request request) {

@@ -25,6 +25,8 @@ final class SelectedTopics {
     /** An id that does not resolve has no name. */
     private final Map<UUID, @Nullable String> ids = new HashMap<>();
 
+    private boolean hasUnselected;
+
     private SelectedTopics() {}
 
     static CompletionStage<SelectedTopics> resolve(
@@ -64,6 +66,13 @@ final class SelectedTopics {
                 ids.put(id, name);
             }
         });
+        hasUnselected |= topic.name().filter(names::contains).isEmpty()
+                && topic.topicId().filter(ids::containsKey).isEmpty();
+    }
+
+    /** Returns whether the message also has a topic whose records pass unchanged. */
+    boolean hasUnselected() {
+        return hasUnselected;
     }
 
     boolean isEmpty() {

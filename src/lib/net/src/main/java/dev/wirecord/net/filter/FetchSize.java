@@ -1,0 +1,81 @@
+package dev.wirecord.net.filter;
+
+import dev.wirecord.kafka.FetchRequest;
+import dev.wirecord.kafka.FetchRequestBuilder;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Lowers the MaxBytes of a connection's Fetch requests while its consumer catches up through a record filter. The filter
+ * discards the batches that exceed its limit, so the broker would otherwise send most of a backlog many times. Thread-safe.
+ */
+final class FetchSize {
+
+    private static final int UNLIMITED = Integer.MAX_VALUE;
+
+    /** A lowered fetch that uses less of the filter's limit shows that the consumer has caught up. */
+    private static final double MIN_USAGE = 0.25;
+
+    private int nextMaxBytes = UNLIMITED;
+    private boolean isLowered;
+    private boolean readsUnselectedTopics;
+
+    /** Forwards a Fetch request, with a lower MaxBytes if the previous response called for it. */
+    CompletionStage<Response> send(Request request, Next next) {
+        int limit = takeNextMaxBytes();
+        if (limit == UNLIMITED) {
+            return next.send(request);
+        }
+        FetchRequest fetch = request.catalogBody(FetchRequest.class);
+        // The broker must be able to return as many bytes as it waits for.
+        int maxBytes = Math.max(limit, fetch.minBytes());
+        if (maxBytes >= fetch.maxBytes()) {
+            return next.send(request);
+        }
+        markLowered();
+        FetchRequest lowered =
+                FetchRequestBuilder.from(fetch).maxBytes(maxBytes).build();
+        if (Fetches.isIncremental(request)) {
+            // In a fetch session, the broker itself rotates the partitions.
+            return next.send(request.withCatalogBody(lowered));
+        }
+        return next.send(request.withCatalogBody(PartitionOrder.shuffle(lowered)))
+                .thenApply(response -> PartitionOrder.restore(request, response));
+    }
+
+    private synchronized int takeNextMaxBytes() {
+        int maxBytes = readsUnselectedTopics ? UNLIMITED : nextMaxBytes;
+        nextMaxBytes = UNLIMITED;
+        isLowered = false;
+        return maxBytes;
+    }
+
+    private synchronized void markLowered() {
+        isLowered = true;
+    }
+
+    /** Returns whether the latest request got a lower MaxBytes. */
+    synchronized boolean isLowered() {
+        return isLowered;
+    }
+
+    /**
+     * Stops lowering on this connection if a response has a topic that the filter does not select. The filter's limit does
+     * not apply to such a topic, but in smaller responses its records would wait behind the backlog.
+     */
+    synchronized void noteTopics(SelectedTopics selected) {
+        readsUnselectedTopics |= selected.hasUnselected();
+    }
+
+    /**
+     * Sets the MaxBytes of the next request to the compressed size that fits into the filter's limit.
+     *
+     * @param usage the part of the limit that a response used
+     * @param passedBytes the compressed size of its batches that fitted
+     */
+    synchronized void adjust(double usage, int passedBytes) {
+        if (usage >= 1 || (isLowered && usage >= MIN_USAGE)) {
+            // Even with the smallest MaxBytes, a broker returns one batch.
+            nextMaxBytes = Math.max(1, (int) (passedBytes / usage));
+        }
+    }
+}
