@@ -1,5 +1,5 @@
 // The tests ran, and gateways.md shows code of the tenant filter.
-[GatewayTest: 18, ManyConnectionsTest: 1, SmallHeapTest: 2, TimeZoneTest: 1, TrustStoreTest: 5].each { name, count ->
+[DeadLettersTest: 2, GatewayTest: 18, ManyConnectionsTest: 1, SmallHeapTest: 2, TimeZoneTest: 1, TrustStoreTest: 5].each { name, count ->
     assert new File(basedir, "target/surefire-reports/TEST-org.example.${name}.xml").text.contains("tests=\"$count\"")
 }
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two tenants run unmodified clients under the same names, through the gateway's three filters. */
+/** Two tenants run unmodified clients under the same names, through the gateway's filters. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("broker")
 class TenantsTest {

@@ -11,16 +11,17 @@ import java.util.Arrays;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 
-/** Runs the gateway with its three filters. The {@code javax.net.ssl} system properties name its key and trust stores. */
+/** Runs the gateway with its filters. The {@code javax.net.ssl} system properties name its key and trust stores. */
 public final class Main {
 
     private static final String USAGE = "usage: Main HOST:PORT BROKER_ID=GATEWAY_PORT=BROKER_HOST:BROKER_PORT...";
 
     private Main() {}
 
-    /** Returns the filters. The first two see the names that tenants use, because the prefix comes after them. */
+    /** Returns the filters. The first three see the names that tenants use, because the prefix comes after them. */
     static List<Filter> filters() {
-        List<Filter> filters = new ArrayList<>(List.of(DenyTopicFilter.of("audit"), MaskFilter.of("payments")));
+        List<Filter> filters = new ArrayList<>(
+                List.of(DenyTopicFilter.of("audit"), MaskFilter.of("payments"), DeadLetters.requirePrefix()));
         filters.addAll(TenantFilter.of(TenantFilter::fromCertificate));
         return filters;
     }

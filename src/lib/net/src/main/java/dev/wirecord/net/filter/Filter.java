@@ -191,6 +191,9 @@ public interface Filter {
      * Filter encryption = Filter.records("payments"::equals, this::encrypt, this::decrypt);
      * }</pre>
      *
+     * <p>A broker copies stored records to the dead letter topic of a share group, whose name starts with {@code dlq.} by
+     * default. To mask or decrypt those copies, select that topic too.
+     *
      * @param topics selects topics by name; the records of other topics are neither decoded nor copied
      * @param onProduce gets the records of Produce requests, unless it is {@link RecordMapper#unchanged()}
      * @param onFetch gets the records of Fetch and ShareFetch responses, unless it is {@link RecordMapper#unchanged()}
