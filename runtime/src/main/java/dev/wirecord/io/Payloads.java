@@ -78,9 +78,9 @@ final class Payloads {
     int index(int position, int length) {
         int before = 0;
         for (int i = 0; i < count && indexes[i] + before < position + length; i++) {
-            int start = indexes[i] + before;
             before += views[i].sizeInBytes();
-            if (start > position || start + views[i].sizeInBytes() > position) {
+            int payloadEnd = indexes[i] + before;
+            if (payloadEnd > position) {
                 throw new IndexOutOfBoundsException(position);
             }
         }
