@@ -3,7 +3,6 @@ package dev.wirecord.io;
 import static dev.wirecord.ReferenceBytes.concat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
-import dev.wirecord.io.ByteWriterRoomTest.Put;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +12,12 @@ import java.util.List;
  * Varies what selects a fast path but must not change a value: the adjacent bytes, the offset, the remaining capacity and
  * the kind of buffer.
  */
-final class BufferVariants {
+public final class BufferVariants {
+
+    /** Writes a value at an index, and returns the index after it. */
+    public interface Put {
+        int at(Output out, int at);
+    }
 
     // A zero, an ASCII letter, a UTF-8 continuation byte and a UTF-8 lead byte.
     private static final byte[] ADJACENT_BYTES = {0, 'a', (byte) 0xa9, (byte) 0xc3};
@@ -24,7 +28,7 @@ final class BufferVariants {
     private BufferVariants() {}
 
     /** Returns inputs in which exactly these bytes remain. */
-    static List<Input> inputs(byte[] bytes, ReadProfile profile) {
+    public static List<Input> inputs(byte[] bytes, ReadProfile profile) {
         List<Input> inputs = new ArrayList<>();
         inputs.add(Input.of(bytes, profile, ReadLimits.DEFAULT));
         for (byte adjacent : ADJACENT_BYTES) {
@@ -43,7 +47,7 @@ final class BufferVariants {
     }
 
     /** Asserts that {@code put} appends these bytes to a used writer with too little, exactly enough or ample capacity. */
-    static void assertPuts(byte[] expected, Put put) {
+    public static void assertPuts(byte[] expected, Put put) {
         int size = expected.length;
         for (int capacity : new int[] {0, 1, 2, Math.max(size - 1, 0), size, size + 1, 3 * size + 30}) {
             // Whether the previous string was ASCII selects the path for the next one.
