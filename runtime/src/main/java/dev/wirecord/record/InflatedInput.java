@@ -17,6 +17,10 @@ final class InflatedInput {
     private static final int SMALLEST_CHUNK = 512;
     private static final int USUAL_RATIO = 4;
 
+    // The parser can read a few varints beyond a corrupt last record, and its error quotes them. These bytes are
+    // cleared, because they would come from another batch.
+    private static final int MAX_OVERRUN = 16;
+
     private static final SpareBuffers SPARE = new SpareBuffers();
 
     private final InputStream in;
@@ -84,8 +88,7 @@ final class InflatedInput {
         int kept = end - position;
         byte[] target = target(reuse ? buffer : scratch, kept);
         System.arraycopy(buffer, position, target, 0, kept);
-        // What is read counts towards the limits, so a large spare buffer must not make a reader that stops early read
-        // more.
+        // Everything that is read counts towards the limits, so it must not depend on the size of a spare buffer.
         int readEnd = Math.max(Math.max(capacity, CHUNK), needed);
         int filled = kept;
         int read = 0;
@@ -102,6 +105,7 @@ final class InflatedInput {
         // After the end of the stream, no larger buffer is needed.
         capacity = read < 0 ? Math.min(capacity, CHUNK) : CHUNK;
         limit = filled;
+        Arrays.fill(target, limit, limit + Math.min(MAX_OVERRUN, target.length - limit), (byte) 0);
         return reuse ? target : fitting(target);
     }
 

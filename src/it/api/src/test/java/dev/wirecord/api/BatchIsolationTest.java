@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.record.RecordBatch;
+import dev.wirecord.record.RecordCursor;
 import dev.wirecord.record.Records;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -38,7 +39,8 @@ class BatchIsolationTest {
         public List<String> apply(byte[] earlier, byte[] batch) {
             return List.of(
                     readAfter(earlier, batch, BatchReader::values),
-                    readAfter(earlier, batch, (read, text) -> text.append(ISO_8859_1.decode(read.decompressed()))));
+                    readAfter(earlier, batch, (read, text) -> text.append(ISO_8859_1.decode(read.decompressed()))),
+                    readAfter(earlier, batch, BatchReader::valuesOfCursor));
         }
 
         private static String readAfter(byte[] earlier, byte[] batch, BiConsumer<RecordBatch, StringBuilder> reader) {
@@ -50,6 +52,14 @@ class BatchIsolationTest {
                 result.append(e.getMessage());
             }
             return result.toString();
+        }
+
+        private static void valuesOfCursor(RecordBatch batch, StringBuilder text) {
+            try (RecordCursor cursor = batch.cursor()) {
+                while (cursor.next()) {
+                    text.append(cursor.value() == null ? "null" : ISO_8859_1.decode(cursor.value()));
+                }
+            }
         }
 
         private static void values(RecordBatch batch, StringBuilder text) {
