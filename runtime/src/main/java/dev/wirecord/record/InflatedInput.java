@@ -67,10 +67,10 @@ final class InflatedInput {
      *
      * @return how many bytes its length and its body take
      */
-    int require(int prefix, int length, int present) {
+    int require(int prefix, int length, int present) throws SizeLimitException {
         long rest = (long) max - total + present;
         if ((long) prefix + length > rest) {
-            throw new NumberFormatException(
+            throw new SizeLimitException(
                     "length " + length + " does not fit in the " + rest + " bytes that decompression may yield");
         }
         return prefix + length;

@@ -4,10 +4,14 @@ import static dev.wirecord.record.Batches.only;
 import static dev.wirecord.record.CompressedBatches.HEADER;
 import static dev.wirecord.record.CompressedBatches.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdOutputStream;
+import dev.wirecord.compression.SizeLimitException;
+import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.support.Allocation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,6 +26,7 @@ import net.jpountz.lz4.LZ4FrameOutputStream.FLG.Bits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.xerial.snappy.Snappy;
 import org.xerial.snappy.SnappyOutputStream;
 
@@ -93,7 +98,9 @@ class DecompressionBuffersTest {
 
             Allocation.assertBelow(limit, batch::decompressed);
             Allocation.assertBelow(
-                    limit, () -> batch.withoutCompression(plain.sizeInBytes()).orElseThrow());
+                    limit,
+                    () -> assertTrue(
+                            batch.withoutCompression(plain.sizeInBytes()).isPresent()));
         }
     }
 
@@ -152,6 +159,18 @@ class DecompressionBuffersTest {
             assertTrue(cursor.next());
             assertEquals(plain.iterator().next().value(), cursor.value());
         }
+    }
+
+    /** A gateway returns MESSAGE_TOO_LARGE for this cause. Producers would retry CORRUPT_MESSAGE. */
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 300_000})
+    void aRecordAboveTheLimitIsTooLargeWhetherOrNotTheFirstReadReachesTheLimit(int limit) {
+        Records records = CompressedBatches.zeros(Compression.GZIP, 2 * limit)
+                .withLimits(new DecompressionLimits(limit, Integer.MAX_VALUE));
+
+        CorruptBatchException thrown = assertThrows(CorruptBatchException.class, () -> records.map(record -> record));
+
+        assertInstanceOf(SizeLimitException.class, thrown.getCause());
     }
 
     @Test
