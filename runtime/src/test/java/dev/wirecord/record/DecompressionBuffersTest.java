@@ -85,7 +85,7 @@ class DecompressionBuffersTest {
     void aCursorAllocatesNoBufferAfterTheFirstBatch(Framing framing) throws IOException {
         Records records = Records.of(framing.compress(plain(1_000)));
 
-        Allocation.assertBelow(OVERHEAD, () -> assertEquals(1_000, CompressedBatches.count(records)));
+        assertAllocatesBelow(OVERHEAD, () -> assertEquals(1_000, CompressedBatches.count(records)));
     }
 
     @ParameterizedTest
@@ -96,8 +96,8 @@ class DecompressionBuffersTest {
             RecordBatch batch = only(framing.compress(plain));
             int limit = plain.sizeInBytes() + OVERHEAD;
 
-            Allocation.assertBelow(limit, batch::decompressed);
-            Allocation.assertBelow(
+            assertAllocatesBelow(limit, batch::decompressed);
+            assertAllocatesBelow(
                     limit,
                     () -> assertTrue(
                             batch.withoutCompression(plain.sizeInBytes()).isPresent()));
@@ -187,12 +187,18 @@ class DecompressionBuffersTest {
     void buildingASmallBatchAllocatesNoWholeBlock(Compression compression) {
         byte[] value = new byte[100];
 
-        Allocation.assertBelow(
+        assertAllocatesBelow(
                 OVERHEAD,
                 () -> new RecordBatchBuilder()
                         .compression(compression)
                         .append(0, null, value)
                         .build());
+    }
+
+    /** Runs the work once more than {@link Allocation} does, because the first reuse of a pooled buffer links code. */
+    private static void assertAllocatesBelow(long bytes, Runnable work) {
+        work.run();
+        Allocation.assertBelow(bytes, work);
     }
 
     private static RecordBatch plain(int count) {
