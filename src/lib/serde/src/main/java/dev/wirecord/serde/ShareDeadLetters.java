@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class ShareDeadLetters {
 
     private static final String TOPIC_HEADER = "__dlq.errors.topic";
-    private static final String GROUP_HEADER = "__dlq.errors.group";
 
     // The default of the broker config errors.deadletterqueue.topic.name.prefix.
     private static final String PREFIX = "dlq.";
@@ -23,7 +22,7 @@ final class ShareDeadLetters {
     private ShareDeadLetters() {}
 
     /**
-     * Returns the codec of the source topic if the record is a share group's dead letter, and otherwise {@code listed}.
+     * Returns the codec of the source topic for a dead letter that has no other class, and otherwise {@code listed}.
      *
      * @param listed the codec that the record would have without the broker's headers
      */
@@ -54,12 +53,7 @@ final class ShareDeadLetters {
             // As with the type header, a copy counts as the same event as its original.
             return listed;
         }
-        // An event that is derived from a dead letter can have the same headers. But if the consumer checks the
-        // type header, the writer of that event must add one. The group's own topic holds only dead letters.
-        String group = SourceHeader.topicName(headers.lastHeader(GROUP_HEADER));
-        if (mapping.usesTypeHeader() || (group != null && topic.equals(PREFIX + group))) {
-            return original;
-        }
+        // An event that is derived from a dead letter has the same headers, so they cannot override the default class.
         warnings.once(TOPIC_HEADER + " " + topic, () -> ambiguous(topic, listed, source, original, mapping.isKey()));
         return listed;
     }

@@ -89,6 +89,8 @@ class ShareDeadLettersTest {
     @ParameterizedTest
     @CsvSource({"dlq.billing, true", "dlq.all, true", "dlq.billing, false"})
     void eachDeadLetterHasTheClassOfItsSourceTopic(String topic, boolean usesTypeHeader) {
+        configs.remove(CLASS);
+        configs.put(TOPICS, configs.get(TOPICS) + ", reports:" + Report.class.getName());
         configs.put(TYPE_HEADER, usesTypeHeader);
         WirecordDeserializer<Object> deserializer = deserializer();
 
@@ -97,10 +99,19 @@ class ShareDeadLettersTest {
         assertEquals(REPORT, deserializer.deserialize(topic, rejectedIn("reports"), REPORT_BYTES));
     }
 
+    /** Consumers enable the type header first, so the writer of a derived event may not add it yet. */
+    @ParameterizedTest
+    @ValueSource(strings = {"dlq.billing", "dlq.reports"})
+    void brokersHeaderNeverOverridesTheDefaultClass(String topic) {
+        configs.put(TYPE_HEADER, true);
+
+        assertEquals(REPORT, deserializer().deserialize(topic, rejectedIn("invoices"), REPORT_BYTES));
+    }
+
     @Test
     void keyHasTheKeyClassOfItsSourceTopic() {
         WirecordDeserializer<Object> keys = new WirecordDeserializer<>();
-        keys.configure(Map.of("wirecord.key.class", Report.class, "wirecord.key.topics", configs.get(TOPICS)), true);
+        keys.configure(Map.of("wirecord.key.topics", configs.get(TOPICS)), true);
 
         assertEquals(INVOICE, keys.deserialize("dlq.billing", rejectedIn("invoices"), INVOICE_BYTES));
     }
@@ -244,6 +255,7 @@ class ShareDeadLettersTest {
     void brokersDeadLetterIsReadAsTheRejectedEvent(String group, String deadLetters, boolean usesTypeHeader)
             throws Exception {
         String source = group + "-invoices";
+        configs.remove(CLASS);
         configs.put("bootstrap.servers", SharedBroker.get().bootstrapServers());
         configs.put("key.serializer", StringSerializer.class);
         configs.put("key.deserializer", StringDeserializer.class);
