@@ -35,8 +35,12 @@ abstract class BlockInput extends InputStream {
     /** Moves to the next block, and returns how many bytes it has at most when decompressed; -1 when there is none. */
     abstract int nextBlock() throws IOException;
 
-    /** Decompresses that block into {@code target}, which has room for it, and returns how many bytes it has. */
-    abstract int decompress(byte[] target, int offset) throws IOException;
+    /**
+     * Decompresses that block into at most {@code maxSize} bytes of {@code target}, and returns its size.
+     *
+     * @param maxSize the result of {@link #nextBlock} or {@link #bufferSize}
+     */
+    abstract int decompress(byte[] target, int offset, int maxSize) throws IOException;
 
     /**
      * Decompresses that block into a buffer that is smaller than {@link #nextBlock} returned, and returns its size. Returns -1
@@ -46,7 +50,7 @@ abstract class BlockInput extends InputStream {
         return -1;
     }
 
-    /** Returns the size of the buffer to allocate for that block, which {@link #decompress} does not exceed afterwards. */
+    /** Returns the size of the buffer to allocate for that block, which is at most the result of {@link #nextBlock}. */
     int bufferSize(int maxSize) {
         return maxSize;
     }
@@ -74,7 +78,7 @@ abstract class BlockInput extends InputStream {
                 return -1;
             }
             if (most <= length) {
-                int size = decompress(target, offset);
+                int size = decompress(target, offset, most);
                 if (size > 0) {
                     return size;
                 }
@@ -93,15 +97,16 @@ abstract class BlockInput extends InputStream {
         if (block.length == 0) {
             block = SPARE.take();
         }
-        if (block.length < maxSize) {
-            int size = tryDecompress(block);
-            if (size >= 0) {
-                return size;
-            }
-            int needed = bufferSize(maxSize);
-            block = block.length < needed ? new byte[needed] : block;
+        if (block.length >= maxSize) {
+            return decompress(block, 0, maxSize);
         }
-        return decompress(block, 0);
+        int size = tryDecompress(block);
+        if (size >= 0) {
+            return size;
+        }
+        int needed = bufferSize(maxSize);
+        block = block.length < needed ? new byte[needed] : block;
+        return decompress(block, 0, needed);
     }
 
     @Override

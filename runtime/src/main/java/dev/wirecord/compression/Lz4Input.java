@@ -28,7 +28,6 @@ final class Lz4Input extends BlockInput {
     private boolean stored;
     private int at;
     private int length;
-    private int most;
 
     Lz4Input(
             byte[] bytes,
@@ -91,14 +90,15 @@ final class Lz4Input extends BlockInput {
         if (blockChecksums && hash.hash(bytes, at, length, 0) != Lz4Frame.getInt(bytes, take(Integer.BYTES))) {
             throw new IOException("block checksum mismatch");
         }
-        most = stored ? length : (int) Math.min(blockSize, (long) length * HIGHEST_RATIO);
-        return clearsTarget ? bufferSize(most) : most;
+        int maxSize = stored ? length : (int) Math.min(blockSize, (long) length * HIGHEST_RATIO);
+        return clearsTarget ? bufferSize(maxSize) : maxSize;
     }
 
     /** Avoids measuring the block. A spare buffer only grows, so it soon fits, and this rarely fails. */
     @Override
     int tryDecompress(byte[] target) {
-        if (stored || clearsTarget || target.length < length) {
+        // The length also excludes a stored block, which would fit into any target of that length.
+        if (clearsTarget || target.length < length) {
             return -1;
         }
         try {
@@ -111,23 +111,22 @@ final class Lz4Input extends BlockInput {
     /** Measures the block, because a frame states only a limit, and many clients allow 4 MiB in a batch of any size. */
     @Override
     int bufferSize(int maxSize) {
-        if (maxSize > length * MAX_UNMEASURED_RATIO) {
-            most = (int) Math.min(maxSize, Lz4Block.measure(bytes, at, length));
-        }
-        return most;
+        return maxSize > length * MAX_UNMEASURED_RATIO
+                ? (int) Math.min(maxSize, Lz4Block.measure(bytes, at, length))
+                : maxSize;
     }
 
     @Override
-    int decompress(byte[] target, int offset) throws IOException {
+    int decompress(byte[] target, int offset, int maxSize) throws IOException {
         if (stored) {
             System.arraycopy(bytes, at, target, offset, length);
             return length;
         }
         if (clearsTarget) {
-            Arrays.fill(target, offset, offset + most, (byte) 0);
+            Arrays.fill(target, offset, offset + maxSize, (byte) 0);
         }
         try {
-            return decompressor.decompress(bytes, at, length, target, offset, most);
+            return decompressor.decompress(bytes, at, length, target, offset, maxSize);
         } catch (LZ4Exception e) {
             throw new IOException("invalid LZ4 block", e);
         }

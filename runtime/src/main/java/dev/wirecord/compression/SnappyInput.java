@@ -60,9 +60,9 @@ final class SnappyInput extends BlockInput {
     }
 
     @Override
-    int decompress(byte[] target, int offset) throws IOException {
+    int decompress(byte[] target, int offset, int size) throws IOException {
         if (CLEARS_TARGET) {
-            Arrays.fill(target, offset, offset + decompressedSize(at, length), (byte) 0);
+            Arrays.fill(target, offset, offset + size, (byte) 0);
         }
         try {
             return Snappy.uncompress(bytes, at, length, target, offset);

@@ -26,6 +26,9 @@ class Lz4InputTest {
     // A frame header that allows blocks of 4 MiB.
     private static final byte[] HEADER = hex("04224d18 607073");
 
+    // The bit of a block's header that marks it as uncompressed.
+    private static final int STORED = 0x8000_0000;
+
     private final byte[] wholeBlock = new byte[4 * 1024 * 1024];
 
     static Stream<LZ4SafeDecompressor> decompressors() {
@@ -55,6 +58,21 @@ class Lz4InputTest {
 
                 assertEquals(expected, read(decompressor, block, /* clearsTarget= */ false), Arrays.toString(block));
             }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("decompressors")
+    void aStoredBlockIsCopiedAlthoughItIsAlsoAValidCompressedBlock(LZ4SafeDecompressor decompressor) {
+        // A token for six literals, and the literals.
+        byte[] block = hex("60 6f7264657273");
+        assertEquals(Optional.of(ByteBuffer.wrap(block, 1, 6)), decompress(decompressor, block));
+        for (int spareSize = 1; spareSize <= block.length + 1; spareSize++) {
+            leaveSpareBuffer(spareSize);
+
+            assertEquals(
+                    Optional.of(ByteBuffer.wrap(block)),
+                    read(decompressor, STORED | block.length, block, /* clearsTarget= */ false));
         }
     }
 
@@ -90,12 +108,17 @@ class Lz4InputTest {
         }
     }
 
-    /** Reads one byte first, so that the block is decompressed into the stream's own buffer. */
     private static Optional<ByteBuffer> read(LZ4SafeDecompressor decompressor, byte[] block, boolean clearsTarget) {
+        return read(decompressor, block.length, block, clearsTarget);
+    }
+
+    /** Reads one byte first, so that the block is decompressed into the stream's own buffer. */
+    private static Optional<ByteBuffer> read(
+            LZ4SafeDecompressor decompressor, int blockHeader, byte[] block, boolean clearsTarget) {
         byte[] frame = ByteBuffer.allocate(HEADER.length + block.length + 2 * Integer.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put(HEADER)
-                .putInt(block.length)
+                .putInt(blockHeader)
                 .put(block)
                 .array();
         var hash = XXHashFactory.safeInstance().hash32();
