@@ -2,7 +2,6 @@ package dev.wirecord.compression;
 
 import dev.wirecord.io.BigEndian;
 import java.io.IOException;
-import java.util.Arrays;
 import org.xerial.snappy.Snappy;
 import org.xerial.snappy.SnappyError;
 
@@ -13,7 +12,10 @@ final class SnappyInput extends BlockInput {
     private static final int HIGHEST_RATIO = 22;
     private static final int LONGEST_LENGTH = 5;
 
-    private static final boolean CLEARS_TARGET = acceptsOffsetZero();
+    // Far more than the 5 bytes of the probe's result, because the Java fallback writes past them.
+    private static final int PROBE_TARGET_SIZE = 256;
+
+    private static final boolean USES_JAVA_FALLBACK = usesJavaFallback();
 
     private final boolean framed;
     private final int maxBytes;
@@ -29,16 +31,19 @@ final class SnappyInput extends BlockInput {
     }
 
     /**
-     * Returns whether the library accepts an invalid copy with offset 0. Such a copy yields what the target held before,
-     * which may be another batch. The native decompressor rejects it, but the Java fallback of snappy-java 1.1.8 does not.
+     * Returns whether the library runs on the Java fallback of snappy-java 1.1.8, which must not get a batch. Only the native
+     * decompressor throws an {@link IOException} for an invalid copy with offset 0.
      */
-    private static boolean acceptsOffsetZero() {
+    private static boolean usesJavaFallback() {
         // The uncompressed size, a literal of one byte, and a copy of four bytes.
         byte[] block = {5, 0x00, 'x', 0x01, 0};
         try {
-            Snappy.uncompress(block, 0, block.length, new byte[block[0]], 0);
+            Snappy.uncompress(block, 0, block.length, new byte[PROBE_TARGET_SIZE], 0);
             return true;
-        } catch (IOException | SnappyError | LinkageError e) {
+        } catch (SnappyError e) {
+            // The fallback reports the errors that it detects with this type.
+            return true;
+        } catch (IOException | LinkageError e) {
             // The native code rejects a block through a JNI callback, which a shrinker may have removed.
             return false;
         }
@@ -61,15 +66,11 @@ final class SnappyInput extends BlockInput {
 
     @Override
     int decompress(byte[] target, int offset, int size) throws IOException {
-        if (CLEARS_TARGET) {
-            Arrays.fill(target, offset, offset + size, (byte) 0);
+        if (USES_JAVA_FALLBACK) {
+            SnappyBlock.decompress(bytes, at, length, target, offset, size);
+            return size;
         }
-        try {
-            return Snappy.uncompress(bytes, at, length, target, offset);
-        } catch (SnappyError e) {
-            // The Java decompressor reports a corrupt block with this Error.
-            throw new IOException("invalid snappy block", e);
-        }
+        return Snappy.uncompress(bytes, at, length, target, offset);
     }
 
     /** Streams that were written one after the other each begin with a header. */

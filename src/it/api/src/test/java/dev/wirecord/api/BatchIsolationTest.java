@@ -3,28 +3,22 @@ package dev.wirecord.api;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.record.RecordBatch;
 import dev.wirecord.record.RecordCursor;
 import dev.wirecord.record.Records;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
-import net.jpountz.lz4.LZ4Factory;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Checks that the result of reading a corrupt batch does not depend on the batch that was read before it, although both
@@ -70,50 +64,10 @@ class BatchIsolationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gzip", "snappy", "lz4", "zstd"})
-    void withTheCurrentLibraries(String compression) {
-        assertIsolated(compression, new BatchReader());
-    }
-
-    /** Uses lz4-java outside the system class loader, as a Spring Boot jar does. The target is not cleared for this version. */
-    @Test
-    void withTheJavaDecompressorOfTheCurrentLz4() throws Exception {
-        URL[] locations = Stream.of(BatchReader.class, Records.class, LZ4Factory.class)
-                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
-                .toArray(URL[]::new);
-        try (URLClassLoader loader = new URLClassLoader(locations, ClassLoader.getPlatformClassLoader())) {
-            assertIsolated("lz4", readerIn(loader));
-        }
-    }
-
-    /** Uses the Java decompressor of lz4-java, which is its default outside the system class loader. */
-    @ParameterizedTest
-    @ValueSource(strings = {"snappy", "lz4", "zstd"})
-    void withTheOldestLibraries(String compression) throws Exception {
-        try (URLClassLoader loader = OldestLibraries.loaderWith(BatchReader.class, Records.class)) {
-            assertIsolated(compression, readerIn(loader));
-        }
-    }
-
-    @Test
-    void withTheNativeDecompressorOfTheOldestLz4() throws Exception {
-        try (URLClassLoader loader = OldestLibraries.loaderWith(BatchReader.class, Records.class)) {
-            assumeTrue(System.getProperty("os.arch").matches("amd64|x86_64"), "lz4-java 1.7.1 lacks some other CPUs");
-            loader.loadClass("net.jpountz.util.Native").getMethod("load").invoke(null);
-
-            assertIsolated("lz4", readerIn(loader));
-        }
-    }
-
-    /** Uses the decompressor that snappy-java 1.1.8 falls back to if its native code cannot be loaded. */
-    @Test
-    void withTheJavaDecompressorOfTheOldestSnappy() throws Exception {
-        System.setProperty("org.xerial.snappy.purejava", "true");
-        try (URLClassLoader loader = OldestLibraries.loaderWith(BatchReader.class, Records.class)) {
-            assertIsolated("snappy", readerIn(loader));
-        } finally {
-            System.clearProperty("org.xerial.snappy.purejava");
-        }
+    @EnumSource
+    void aCorruptBatchExposesNoEarlierBatch(Decompressor decompressor) throws Exception {
+        decompressor.<BiFunction<byte[], byte[], List<String>>>run(
+                BatchReader.class, reader -> assertIsolated(decompressor.compression, reader));
     }
 
     private static void assertIsolated(String compression, BiFunction<byte[], byte[], List<String>> reader) {
@@ -156,12 +110,5 @@ class BatchIsolationTest {
         return Utils.toArray(MemoryRecords.withRecords(
                         Compression.of(compression).build(), new SimpleRecord(1, value.getBytes(ISO_8859_1)))
                 .buffer());
-    }
-
-    @SuppressWarnings("unchecked") // the same class, from another loader
-    private static BiFunction<byte[], byte[], List<String>> readerIn(ClassLoader loader)
-            throws ReflectiveOperationException {
-        return (BiFunction<byte[], byte[], List<String>>)
-                loader.loadClass(BatchReader.class.getName()).getConstructor().newInstance();
     }
 }
