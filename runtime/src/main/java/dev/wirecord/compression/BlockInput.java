@@ -3,6 +3,7 @@ package dev.wirecord.compression;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 
 /**
  * A stream of blocks that are decompressed one at a time: into the caller's buffer if they fit, otherwise into one of
@@ -85,6 +86,8 @@ abstract class BlockInput extends InputStream {
             } else {
                 to = decompressToBlock(most);
                 from = 0;
+                // The size of a block can be unknown until it has been decompressed.
+                block = SpareBuffers.isOversized(block, to) ? Arrays.copyOf(block, to) : block;
             }
         }
         int copied = Math.min(length, to - from);

@@ -16,6 +16,9 @@ public final class SpareBuffers {
     // The largest block of an LZ4 frame.
     private static final int MAX_SIZE = 4 * 1024 * 1024;
 
+    // The largest block that most compressors write, and what a reader needs besides it.
+    private static final int USUAL_SIZE = 72 * 1024;
+
     private static final byte[] EMPTY = {};
 
     private final AtomicReferenceArray<SoftReference<byte[]>> slots = new AtomicReferenceArray<>(SLOTS);
@@ -28,6 +31,24 @@ public final class SpareBuffers {
         SoftReference<byte[]> spare = slots.getAndSet(slot(), null);
         byte[] buffer = spare == null ? null : spare.get();
         return buffer == null ? EMPTY : buffer;
+    }
+
+    /** Returns the same as {@link #take()}, but leaves a buffer in the pool that is {@linkplain #isOversized oversized}. */
+    public byte[] take(int needed) {
+        byte[] buffer = take();
+        if (isOversized(buffer, needed)) {
+            give(buffer);
+            return EMPTY;
+        }
+        return buffer;
+    }
+
+    /**
+     * Returns whether a buffer is too large for a reader to keep while it is open. A program with many open readers passes
+     * buffers from one to the next, so each reader would otherwise end up with the largest size that any has needed.
+     */
+    static boolean isOversized(byte[] buffer, int needed) {
+        return buffer.length / 2 > Math.max(needed, USUAL_SIZE);
     }
 
     /** Offers a buffer to the pool. The caller must not use it or any view of it afterwards. */

@@ -94,7 +94,7 @@ final class InflatedInput {
         int read = 0;
         while (filled < Math.max(needed, Math.min(target.length, BLOCK))) {
             if (filled == target.length) {
-                target = Arrays.copyOf(target, (int) Math.min(needed, 2L * target.length));
+                target = grow(target, needed);
             }
             read = read(target, filled, Math.min(target.length, readEnd));
             if (read < 0) {
@@ -110,11 +110,17 @@ final class InflatedInput {
     }
 
     private byte[] target(byte[] buffer, int kept) {
-        return closed || buffer.length >= capacity ? buffer : spareOrNew(Math.max(capacity, kept));
+        int size = Math.max(capacity, kept);
+        return closed || buffer.length >= capacity ? buffer : spareOrNew(SPARE.take(size), size);
     }
 
-    private static byte[] spareOrNew(int size) {
-        byte[] spare = SPARE.take();
+    private static byte[] grow(byte[] full, int needed) {
+        byte[] larger = spareOrNew(SPARE.take(needed), (int) Math.min(needed, 2L * full.length));
+        System.arraycopy(full, 0, larger, 0, full.length);
+        return larger;
+    }
+
+    private static byte[] spareOrNew(byte[] spare, int size) {
         return spare.length < size ? new byte[size] : spare;
     }
 
@@ -169,7 +175,7 @@ final class InflatedInput {
 
     private byte[] readAll(int prefix) throws IOException {
         // One byte more than the content, so that reading the end of the stream needs no larger buffer.
-        scratch = spareOrNew(prefix + capacity + 1);
+        scratch = spareOrNew(SPARE.take(), prefix + capacity + 1);
         System.arraycopy(batch.array(), batch.start, scratch, 0, prefix);
         long maxCapacity = Math.min(Integer.MAX_VALUE, prefix + 1L + max);
         int filled = prefix;

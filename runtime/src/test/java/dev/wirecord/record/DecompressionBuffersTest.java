@@ -16,10 +16,14 @@ import dev.wirecord.support.Allocation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
 import net.jpountz.lz4.LZ4FrameOutputStream.FLG.Bits;
@@ -35,6 +39,8 @@ class DecompressionBuffersTest {
 
     /** The objects that reading a batch takes besides its buffers. */
     private static final int OVERHEAD = 3_000;
+
+    private static final int LARGE_RECORD = 900_000;
 
     enum Framing {
         SNAPPY(Compression.SNAPPY),
@@ -121,6 +127,74 @@ class DecompressionBuffersTest {
                 assertTrue(allocated < 4L * plain.sizeInBytes() + OVERHEAD, count + " records took " + allocated);
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCursorReusesTheBufferOfAnEarlierLargeRecord(Framing framing) throws IOException {
+        Records records = Records.of(framing.compress(largeRecord()));
+
+        assertAllocatesBelow(LARGE_RECORD / 4, () -> assertEquals(1, CompressedBatches.count(records)));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void openCursorsDoNotHoldTheBuffersOfEarlierLargeRecords(Framing framing) throws IOException {
+        assertOpenReadersHoldLittle(framing, batch -> {
+            RecordCursor cursor = batch.cursor();
+            assertTrue(cursor.next());
+            return cursor;
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void openIteratorsDoNotHoldTheBuffersOfEarlierLargeRecords(Framing framing) throws IOException {
+        assertOpenReadersHoldLittle(framing, batch -> {
+            Iterator<Record> iterator = batch.iterator();
+            assertEquals(0, iterator.next().offset());
+            return iterator;
+        });
+    }
+
+    /** Opens readers as a program does that merges partitions, each of which has had a large record. */
+    private static void assertOpenReadersHoldLittle(Framing framing, Function<RecordBatch, Object> open)
+            throws IOException {
+        Records large = Records.of(framing.compress(largeRecord()));
+        // The second batch does not fit into the reader's buffer, so a single block of it needs the second buffer.
+        for (int count : new int[] {2, 500}) {
+            RecordBatch small = only(framing.compress(plain(count)));
+            Object[] readers = new Object[20];
+            for (int i = 0; i < readers.length; i++) {
+                assertEquals(1, CompressedBatches.count(large));
+                readers[i] = open.apply(small);
+            }
+
+            long withReaders = usedHeap();
+            Arrays.fill(readers, null);
+            long heldByEach = (withReaders - usedHeap()) / readers.length;
+            Reference.reachabilityFence(readers);
+
+            assertTrue(heldByEach < LARGE_RECORD / 2, count + " records hold " + heldByEach + " bytes");
+        }
+    }
+
+    private static long usedHeap() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+
+    private static RecordBatch largeRecord() {
+        byte[] value = new byte[LARGE_RECORD];
+        Random random = new Random(1);
+        for (int i = 0; i < value.length; i += 8) {
+            value[i] = (byte) random.nextInt();
+        }
+        return new RecordBatchBuilder()
+                .append(0, null, value)
+                .build()
+                .iterator()
+                .next();
     }
 
     @ParameterizedTest
