@@ -82,7 +82,11 @@ public final class Format<T> {
 
     /** Serializes and deserializes every shape that many times, so that the JIT does not compile a library for one alone. */
     public static void warmUp(Function<Shape, Format<?>> library, int rounds) {
-        List<Format<?>> formats = Stream.of(Shape.values()).map(library).toList();
+        warmUp(Stream.of(Shape.values()).map(library).toList(), rounds);
+    }
+
+    /** Serializes and deserializes with each format in turn, that many times. */
+    public static void warmUp(List<Format<?>> formats, int rounds) {
         for (int i = 0; i < rounds; i++) {
             for (Format<?> format : formats) {
                 format.serialize();

@@ -47,7 +47,8 @@ public enum ForyFormats {
                 PartyBean.class,
                 ChargeBean.class,
                 LevyBean.class,
-                SparseBean.class)) {
+                SparseBean.class,
+                CommonEvents.class)) {
             fory.register(type);
             Stream.of(type.getDeclaredClasses()).forEach(fory::register);
         }
