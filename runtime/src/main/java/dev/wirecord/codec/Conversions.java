@@ -150,11 +150,25 @@ public final class Conversions {
     public static String toText(URI value) {
         String text = value.toString();
         // resolve and relativize can return such a URI, for example the relative path "a:b".
-        if (!toUri(text).equals(value)) {
+        if (!hasUnambiguousText(value) && !toUri(text).equals(value)) {
             throw new IllegalArgumentException("URI must equal the result of parsing its text, but that text is parsed"
                     + " into other components, as the relative path \"a:b\" is");
         }
         return text;
+    }
+
+    /**
+     * Returns true for the usual URIs, whose text need not be parsed to check it. Every component has been parsed before,
+     * and only a computed path can merge with the scheme or the authority, or look like one of them.
+     */
+    private static boolean hasUnambiguousText(URI value) {
+        if (value.isOpaque()) {
+            return true;
+        }
+        String path = value.getRawPath();
+        return value.getRawAuthority() == null
+                ? path.startsWith("/") && !path.startsWith("//")
+                : path.startsWith("/") || path.isEmpty();
     }
 
     /** Parses a URI. The error omits the text, which can contain a password or a token. */
