@@ -8,6 +8,7 @@ import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.annotation.WirecordGenerated;
+import dev.wirecord.processor.conversion.JsonConversion;
 import dev.wirecord.processor.conversion.OptionalConversion;
 import dev.wirecord.processor.conversion.UserConversion;
 import dev.wirecord.processor.model.Carrier;
@@ -197,8 +198,9 @@ public final class IndexEmitter {
     }
 
     private static boolean isComparable(FieldModel key) {
-        boolean hasOwnOrder =
-                !(key.conversion() instanceof UserConversion || key.conversion() instanceof OptionalConversion);
+        boolean hasOwnOrder = !(key.conversion() instanceof UserConversion
+                || key.conversion() instanceof OptionalConversion
+                || key.conversion() instanceof JsonConversion);
         return hasOwnOrder && (key.carrier() == Carrier.VALUE || key.carrier() == Carrier.BYTE_BUFFER);
     }
 

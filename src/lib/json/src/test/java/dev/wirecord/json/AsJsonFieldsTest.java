@@ -31,7 +31,8 @@ class AsJsonFieldsTest {
             @KafkaField(adapter = AsJson.class) Map<String, @Nullable Object> headers,
             @KafkaField(adapter = AsJson.class) List<Object> arguments,
 
-            @KafkaField(adapter = AsJson.class, nullable = "0+") @Nullable JsonNode result) {}
+            @KafkaField(adapter = AsJson.class, nullable = "0+") @Nullable
+            JsonNode result) {}
 
     private static final MessageCodec<Call> CODEC = CodecRegistry.load().codec(Call.class);
     private static final Call CALL = new Call(Map.of("a", 1), List.of("x", 2.5), NullNode.instance);
@@ -95,6 +96,24 @@ class AsJsonFieldsTest {
                 Optional.of(path),
                 assertThrows(WirecordJsonException.class, () -> stored.fromJson(json, 0))
                         .fieldPath());
+    }
+
+    record Cell(
+            @KafkaField(mapKey = true) int row,
+
+            @KafkaField(mapKey = true, adapter = AsJson.class)
+            Object column) {}
+
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
+    record Sheet(List<Cell> cells) {}
+
+    @Test
+    void aCompositeMapKeyMayHaveAJsonValue() {
+        Sheet sheet = new Sheet(List.of(new Cell(1, "a"), new Cell(1, List.of(2))));
+
+        assertEquals(
+                Optional.of(sheet.cells().get(1)),
+                AsJsonFieldsTest_CellIndex.of(sheet.cells()).find(1, List.of(2)));
     }
 
     private static void assertEncoding(String bytes, Call call) {
