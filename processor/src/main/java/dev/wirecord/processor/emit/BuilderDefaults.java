@@ -14,12 +14,19 @@ import java.util.Optional;
 /** Emits the Java values that a builder uses for components that are not set. */
 final class BuilderDefaults {
 
-    private final DefaultStructs structs = new DefaultStructs();
+    private final DefaultStructs structs;
+    private final Factories factories;
     private final HelperMethods helpers;
 
+    /** Creates an emitter whose methods avoid each other's names, and those of the components, which the setters have. */
     BuilderDefaults(StructModel struct) {
+        List<String> reserved = new ArrayList<>(struct.components());
+        structs = new DefaultStructs(reserved);
         struct.fields().forEach(structs::add);
-        helpers = new HelperMethods(struct.components());
+        structs.names().forEach(reserved::add);
+        factories = Factories.ofDefaults(structs.all(), reserved);
+        factories.names().forEach(reserved::add);
+        helpers = new HelperMethods(reserved);
     }
 
     /** Returns whether creating the default can fail, so that it must wait until the builder knows that it is needed. */
@@ -75,8 +82,8 @@ final class BuilderDefaults {
 
     /** Returns the methods that the emitted values call. */
     List<MethodSpec> methods() {
-        List<MethodSpec> methods = new ArrayList<>(structs.makers(this::argument));
-        methods.addAll(Instances.factories(structs.all(), (field, value) -> CodeBlock.of("false")));
+        List<MethodSpec> methods = new ArrayList<>(structs.makers(this::argument, factories));
+        methods.addAll(factories.methods());
         methods.addAll(helpers.all());
         return methods;
     }

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -49,12 +48,10 @@ final class ClassMethods {
         return isTaken ? variable(preferred + "_") : preferred;
     }
 
-    static String factoryName(StructModel struct) {
-        return "new" + struct.schema().name();
-    }
-
+    /** Returns the name of the method that reads a field. No other method of a codec has a fixed name with this prefix. */
     static String accessorName(String component) {
-        return component + "Field";
+        // Capitalizing every name would merge url and Url.
+        return "field" + (component.matches("[a-z].*") ? MethodNames.capitalised(component) : "_" + component);
     }
 
     /** Returns the accessors of the fields without a getter. Emitters must not emit {@code variable.field.member}. */
@@ -71,14 +68,14 @@ final class ClassMethods {
     }
 
     /** Returns the factory, and the method that it falls back to. A wide class has no factory: its callers {@link #create} it. */
-    List<MethodSpec> factories(BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
+    List<MethodSpec> factories(Factories factories) {
         List<MethodSpec> methods = new ArrayList<>();
         if (!struct.isWide()) {
-            methods.add(withComponents(factoryName(struct), body -> create(body, isSet)));
+            methods.add(withComponents(factories.factoryName(struct), body -> create(body, factories)));
         }
-        FieldWrites writes = new FieldWrites(this, access, isSet);
+        FieldWrites writes = new FieldWrites(this, access, factories::isSet);
         if (writes.callsSetters()) {
-            methods.add(withComponents(fallbackName(), body -> {
+            methods.add(withComponents(factories.fallbackName(struct), body -> {
                 instantiate(body);
                 body.add(writes.restoring(variable("restorer")));
                 body.statement("return $N", instance);
@@ -90,26 +87,25 @@ final class ClassMethods {
     /**
      * Emits the statements that create and return an instance. They set every field, also to null, so that an initializer
      * never changes a decoded value. The exceptions are final fields, and a missing primitive of an event by name.
-     *
-     * @param isSet emits the condition that a value is not its field's default
      */
-    void create(MethodBody body, BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
-        FieldWrites writes = new FieldWrites(this, access, isSet);
+    void create(MethodBody body, Factories factories) {
+        FieldWrites writes = new FieldWrites(this, access, factories::isSet);
         instantiate(body);
         checkOrder(body);
         if (writes.callsSetters()) {
+            String fallbackName = factories.fallbackName(struct);
             String isIntact = variable("isIntact");
             body.statement("boolean $N", isIntact);
             body.begin("try");
             body.statement("$N = $L", isIntact, writes.checked(body));
             body.next("catch ($T $N)", RuntimeException.class, variable("e"));
             body.add(CodeBlock.of(
-                    "// $N throws it again, unless it is about a null that needs no setter.\n", fallbackName()));
+                    "// $N throws it again, unless it is about a null that needs no setter.\n", fallbackName));
             body.statement("$N = false", isIntact);
             body.end();
             body.begin("if (!$N)", isIntact);
             CodeBlock fallback =
-                    CodeBlock.of("$N($L)", fallbackName(), join(struct.components(), this::parameter, ",$W"));
+                    CodeBlock.of("$N($L)", fallbackName, join(struct.components(), this::parameter, ",$W"));
             body.statement(
                     "$N = $L",
                     instance,
@@ -120,10 +116,6 @@ final class ClassMethods {
         }
         writes.finish(body);
         body.statement("return $N", instance);
-    }
-
-    private String fallbackName() {
-        return "restore" + struct.schema().name();
     }
 
     /** Returns a method that takes all components and returns an instance. */

@@ -8,7 +8,6 @@ import dev.wirecord.processor.model.StructModel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Emits the expression that calls the canonical constructor of a record. */
@@ -17,9 +16,9 @@ final class ConstructorCall {
     private ConstructorCall() {}
 
     /** Returns the call as a self-contained expression, given each component's default. */
-    static CodeBlock expression(StructModel struct, Map<String, CodeBlock> arguments) {
+    static CodeBlock expression(StructModel struct, Map<String, CodeBlock> arguments, Factories factories) {
         MethodBody body = new MethodBody(new MethodBody.VersionTakers(), List.of(), struct, SplitMethod.Result.NONE);
-        CodeBlock call = emit(struct, arguments, new LocalNames(struct), body, (field, value) -> CodeBlock.of("false"));
+        CodeBlock call = emit(struct, arguments, new LocalNames(struct), body, factories);
         if (!body.isSplit()) {
             return call;
         }
@@ -33,9 +32,9 @@ final class ConstructorCall {
             Map<String, CodeBlock> arguments,
             LocalNames locals,
             MethodBody body,
-            BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
+            Factories factories) {
         if (!body.isSplit()) {
-            return call(struct, struct.components().stream().map(arguments::get));
+            return call(struct, struct.components().stream().map(arguments::get), factories);
         }
         // C2 cannot compile the call, so conversions and defaults are evaluated in other parts.
         Map<String, String> variables = new HashMap<>();
@@ -50,10 +49,11 @@ final class ConstructorCall {
         });
         if (struct.access() instanceof ClassAccess access) {
             return body.part(
-                    struct.className(), () -> new ClassMethods(struct, access, locals, variables).create(body, isSet));
+                    struct.className(),
+                    () -> new ClassMethods(struct, access, locals, variables).create(body, factories));
         }
-        CodeBlock call =
-                call(struct, struct.components().stream().map(each -> CodeBlock.of("$N", variables.get(each))));
+        CodeBlock call = call(
+                struct, struct.components().stream().map(each -> CodeBlock.of("$N", variables.get(each))), factories);
         return isolate(struct, struct.components(), variables, body, call);
     }
 
@@ -75,8 +75,8 @@ final class ConstructorCall {
                 });
     }
 
-    private static CodeBlock call(StructModel struct, Stream<CodeBlock> arguments) {
-        return Instances.create(struct, arguments.collect(CodeBlock.joining(",$W")));
+    private static CodeBlock call(StructModel struct, Stream<CodeBlock> arguments, Factories factories) {
+        return Instances.create(struct, arguments.collect(CodeBlock.joining(",$W")), factories);
     }
 
     static TypeName type(StructModel struct, String component) {

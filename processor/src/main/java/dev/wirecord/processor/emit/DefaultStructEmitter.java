@@ -14,7 +14,7 @@ import java.util.List;
 final class DefaultStructEmitter {
 
     private final MessageModel message;
-    private final DefaultStructs defaults = new DefaultStructs();
+    private final DefaultStructs defaults = new DefaultStructs(List.of());
 
     DefaultStructEmitter(MessageModel message) {
         this.message = message;
@@ -34,7 +34,7 @@ final class DefaultStructEmitter {
     }
 
     List<MethodSpec> methods(MethodNames names, Accessors accessors) {
-        List<MethodSpec> methods = new ArrayList<>(defaults.keepers(accessors::defaultArgument));
+        List<MethodSpec> methods = new ArrayList<>(defaults.keepers(accessors::defaultArgument, accessors.factories()));
         defaults.all().forEach(struct -> methods.add(isDefault(struct, names, accessors)));
         return methods;
     }

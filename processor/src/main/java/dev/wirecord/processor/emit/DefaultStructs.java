@@ -11,11 +11,13 @@ import dev.wirecord.processor.model.Carrier;
 import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.StructModel;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 /**
@@ -27,22 +29,25 @@ final class DefaultStructs {
     // With the names of their methods. Within a message structs have names of their own, in a record alone they may
     // not.
     private final Map<StructModel, String> structs = new LinkedHashMap<>();
+    private final UniqueNames scope;
+
+    /** Creates an empty collection whose methods avoid the {@code reserved} names. */
+    DefaultStructs(Collection<String> reserved) {
+        this.scope = new UniqueNames(reserved, "Value");
+    }
 
     /** Adds what the default of a field needs: nothing, or a struct and those that are defaults within it. */
     void add(FieldModel lowered) {
         FieldModel field = lowered.declared();
         if (Defaults.isStruct(field)) {
             field.struct().fields().forEach(this::add);
-            structs.computeIfAbsent(field.struct(), this::name);
+            structs.computeIfAbsent(field.struct(), struct -> scope.claim(MethodNames.defaultOf(struct)));
         }
     }
 
-    private String name(StructModel struct) {
-        String name = MethodNames.defaultOf(struct);
-        while (structs.containsValue(name)) {
-            name += "Value";
-        }
-        return name;
+    /** Returns the names of the methods. */
+    Stream<String> names() {
+        return structs.values().stream();
     }
 
     /** Every struct once, each behind those within it. */
@@ -56,8 +61,8 @@ final class DefaultStructs {
     }
 
     /** Methods that make a new struct at every call. */
-    List<MethodSpec> makers(BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
-        return all().stream().map(struct -> maker(struct, arguments)).toList();
+    List<MethodSpec> makers(BiFunction<StructModel, FieldModel, CodeBlock> arguments, Factories factories) {
+        return all().stream().map(struct -> maker(struct, arguments, factories)).toList();
     }
 
     /** The arrays of one element in which the methods of {@link #keepers} keep the structs. */
@@ -74,9 +79,11 @@ final class DefaultStructs {
     }
 
     /** Methods that return a default struct. They cache it only if decoded messages can safely share it. */
-    List<MethodSpec> keepers(BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
+    List<MethodSpec> keepers(BiFunction<StructModel, FieldModel, CodeBlock> arguments, Factories factories) {
         return all().stream()
-                .map(struct -> isImmutable(struct) ? keeper(struct, arguments) : maker(struct, arguments))
+                .map(struct -> isImmutable(struct)
+                        ? keeper(struct, arguments, factories)
+                        : maker(struct, arguments, factories))
                 .toList();
     }
 
@@ -102,18 +109,20 @@ final class DefaultStructs {
                 || (field.carrier() == Carrier.STRUCT && field.struct().isScalar());
     }
 
-    private MethodSpec maker(StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
+    private MethodSpec maker(
+            StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> arguments, Factories factories) {
         return method(struct)
-                .addCode(made(struct, CodeBlock.of("return $L", Defaults.struct(struct, arguments))))
+                .addCode(made(struct, CodeBlock.of("return $L", Defaults.struct(struct, arguments, factories))))
                 .build();
     }
 
-    private MethodSpec keeper(StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> arguments) {
+    private MethodSpec keeper(
+            StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> arguments, Factories factories) {
         String kept = MethodNames.defaultConstant(struct);
         return method(struct)
                 .addStatement("$T known = $N[0]", struct.className(), kept)
                 .beginControlFlow("if (known == null)")
-                .addCode(made(struct, CodeBlock.of("known = $L", Defaults.struct(struct, arguments))))
+                .addCode(made(struct, CodeBlock.of("known = $L", Defaults.struct(struct, arguments, factories))))
                 // A constructor may replace a default, for example with a random id.
                 .beginControlFlow("if ($N(known))", MethodNames.isDefault(struct))
                 .addStatement("$N[0] = known", kept)

@@ -65,7 +65,8 @@ final class Defaults {
     }
 
     /** An expression for a record all of whose fields hold their defaults, given the expression for each. */
-    static CodeBlock struct(StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> defaults) {
+    static CodeBlock struct(
+            StructModel struct, BiFunction<StructModel, FieldModel, CodeBlock> defaults, Factories factories) {
         Map<String, CodeBlock> arguments = new HashMap<>();
         for (String component : struct.components()) {
             arguments.put(
@@ -74,7 +75,7 @@ final class Defaults {
                             ? CodeBlock.of("$T.EMPTY", RuntimeNames.TAGGED_FIELDS)
                             : defaults.apply(struct, struct.field(component)));
         }
-        return ConstructorCall.expression(struct, arguments);
+        return ConstructorCall.expression(struct, arguments, factories);
     }
 
     /** Whether the field's default is a record, which may refuse to be made. */

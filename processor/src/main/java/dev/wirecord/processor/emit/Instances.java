@@ -3,13 +3,11 @@ package dev.wirecord.processor.emit;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import dev.wirecord.processor.model.ClassAccess;
-import dev.wirecord.processor.model.FieldModel;
 import dev.wirecord.processor.model.RecordAccess;
 import dev.wirecord.processor.model.StructModel;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Emits the code that depends on a struct's {@link StructModel#access() access}: reading its values, and creating it. */
@@ -27,19 +25,11 @@ final class Instances {
     }
 
     /** Returns the expression that creates an instance, given the arguments in the order of the components. */
-    static CodeBlock create(StructModel struct, CodeBlock arguments) {
+    static CodeBlock create(StructModel struct, CodeBlock arguments, Factories factories) {
         if (struct.access() instanceof ClassAccess) {
-            return CodeBlock.of("$N($L)", ClassMethods.factoryName(struct), arguments);
+            return CodeBlock.of("$N($L)", factories.factoryName(struct), arguments);
         }
         return struct.isSealedEvent() ? arguments : CodeBlock.of("new $T($L)", struct.className(), arguments);
-    }
-
-    /** Returns the methods that {@link #create} calls; {@code isSet} emits the condition that a value is no default. */
-    static List<MethodSpec> factories(
-            Collection<StructModel> structs, BiFunction<FieldModel, CodeBlock, CodeBlock> isSet) {
-        return classes(structs)
-                .flatMap(methods -> methods.factories(isSet).stream())
-                .toList();
     }
 
     /** Returns the methods that {@link #read} calls for these structs. */

@@ -1,5 +1,6 @@
 package dev.wirecord.processor.emit;
 
+import com.palantir.javapoet.MethodSpec;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.StructModel;
@@ -35,7 +36,9 @@ final class MethodNames {
                 Stream.of(MessageCodec.class.getDeclaredMethods()).map(Method::getName);
         Stream<String> defaults = message.structs().stream()
                 .flatMap(struct -> Stream.of(defaultOf(struct), isDefault(struct), nextCandidate(struct)));
-        return Stream.concat(inherited, defaults).toList();
+        Stream<String> accessors =
+                Instances.accessors(message.structs()).stream().map(MethodSpec::name);
+        return Stream.of(inherited, defaults, accessors).flatMap(names -> names).toList();
     }
 
     String read(StructModel struct, VersionSpan span) {

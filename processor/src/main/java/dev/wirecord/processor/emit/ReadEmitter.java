@@ -71,7 +71,7 @@ final class ReadEmitter {
                 arguments.put(struct.taggedFields(), CodeBlock.of("$T.EMPTY", RuntimeNames.TAGGED_FIELDS));
             }
         }
-        return ConstructorCall.emit(struct, arguments, locals, body, accessors::isSet);
+        return ConstructorCall.emit(struct, arguments, locals, body, accessors.factories());
     }
 
     /**

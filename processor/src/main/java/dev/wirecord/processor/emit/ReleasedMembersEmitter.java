@@ -83,7 +83,7 @@ public final class ReleasedMembersEmitter {
             return CodeBlock.of("$T.EMPTY", RuntimeNames.TAGGED_FIELDS);
         }
         return Defaults.isStruct(field)
-                ? Defaults.struct(field.struct(), (owner, each) -> defaultOf(each))
+                ? Defaults.struct(field.struct(), (owner, each) -> defaultOf(each), Factories.NONE)
                 : Defaults.value(field);
     }
 }
