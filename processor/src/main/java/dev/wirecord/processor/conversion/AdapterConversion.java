@@ -11,6 +11,8 @@ import java.util.stream.Stream;
  *
  * @param javaClasses the classes in {@code javaType}, including its type arguments
  * @param adapted the return type of {@code toWire}
+ * @param toWireParameter the parameter type of {@code toWire}: {@code javaType}, or its boxed or unboxed form
+ * @param fromWireParameter the same for {@code fromWire} and {@code adapted}
  * @param declaresExceptions whether one of the two methods has a {@code throws} clause
  */
 public record AdapterConversion(
@@ -18,6 +20,8 @@ public record AdapterConversion(
         TypeName javaType,
         List<ClassName> javaClasses,
         TypeName adapted,
+        TypeName toWireParameter,
+        TypeName fromWireParameter,
         boolean declaresExceptions,
         Conversion inner)
         implements UserConversion {
@@ -26,7 +30,11 @@ public record AdapterConversion(
     public CodeBlock unwrap(CodeBlock value, CodeScope scope) {
         return CodeBlock.of(
                 "$N($L)",
-                scope.method(owner.simpleName() + "ToWire", adapted, javaType, call("toWire", adapted)),
+                scope.method(
+                        owner.simpleName() + "ToWire",
+                        adapted,
+                        javaType,
+                        call("toWire", argument(javaType, toWireParameter), adapted)),
                 value);
     }
 
@@ -34,7 +42,11 @@ public record AdapterConversion(
     public CodeBlock wrap(CodeBlock value, CodeScope scope) {
         return CodeBlock.of(
                 "$N($L)",
-                scope.method(owner.simpleName() + "FromWire", javaType, adapted, call("fromWire", javaType)),
+                scope.method(
+                        owner.simpleName() + "FromWire",
+                        javaType,
+                        adapted,
+                        call("fromWire", argument(adapted, fromWireParameter), javaType)),
                 value);
     }
 
@@ -44,9 +56,16 @@ public record AdapterConversion(
                 .toList();
     }
 
-    private CodeBlock call(String method, TypeName returns) {
+    /** Boxes or unboxes the value with a cast, because Java prefers any overload that needs neither. */
+    private static CodeBlock argument(TypeName type, TypeName parameter) {
+        return type.isPrimitive() == parameter.isPrimitive()
+                ? CodeBlock.of("value")
+                : CodeBlock.of("($T) value", parameter);
+    }
+
+    private CodeBlock call(String method, CodeBlock argument, TypeName returns) {
         CodeBlock call = CodeBlock.builder()
-                .addStatement("return $L", nonNull(CodeBlock.of("$T.$N(value)", owner, method), returns, method))
+                .addStatement("return $L", nonNull(CodeBlock.of("$T.$N($L)", owner, method, argument), returns, method))
                 .build();
         if (!declaresExceptions) {
             return call;

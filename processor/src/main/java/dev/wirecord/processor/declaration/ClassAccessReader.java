@@ -2,6 +2,7 @@ package dev.wirecord.processor.declaration;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.model.Cast;
 import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.ClassAccess.Mode;
 import dev.wirecord.processor.model.ClassAccess.Write;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
@@ -35,12 +37,15 @@ final class ClassAccessReader {
     /** A constructor or factory method, and the field of each of its parameters. */
     private record Creator(ExecutableElement method, List<VariableElement> parameters) {}
 
+    /** The way to set a field, and its setter or else the field itself. */
+    private record Writer(Mode mode, Element member) {}
+
     private final ReadContext context;
     private final ClassMembers members;
     private final ClassHierarchy hierarchy;
     private final List<VariableElement> fields;
     private final SortedMap<String, String> getters = new TreeMap<>();
-    private final SortedMap<String, Write> writes = new TreeMap<>();
+    private final SortedMap<String, Writer> writes = new TreeMap<>();
     private final Map<String, List<String>> jsonNames = new HashMap<>();
     private final JsonNaming naming;
 
@@ -75,9 +80,13 @@ final class ClassAccessReader {
             reportIncomplete(creator, errors);
         }
         List<String> parameters = creator.map(ClassAccessReader::names).orElse(List.of());
+        CastReader casts = new CastReader(context, members);
         writes.entrySet()
                 .removeIf(write -> parameters.contains(write.getKey())
-                        && write.getValue().mode().isFinal());
+                        && (write.getValue().mode().isFinal()
+                                || !casts.canReach(write.getValue().member())));
+        SortedMap<String, Write> named = new TreeMap<>();
+        writes.forEach((field, writer) -> named.put(field, new Write(writer.mode(), name(writer.member()))));
         return new ClassAccess(
                 getters,
                 creator.map(Creator::method)
@@ -85,10 +94,26 @@ final class ClassAccessReader {
                         .map(ClassAccessReader::name)
                         .orElse(null),
                 parameters,
-                writes,
+                named,
                 hierarchy.superclasses().stream().map(ClassName::get).toList(),
                 isFinal(hierarchy.type()),
-                naming.read(jsonNames, context.elements()));
+                naming.read(jsonNames, context.elements()),
+                readCasts(casts, creator));
+    }
+
+    private List<Cast> readCasts(CastReader casts, Optional<Creator> creator) {
+        creator.ifPresent(found -> casts.addCreator(found.method, found.parameters));
+        for (VariableElement field : fields) {
+            if (members.isReadable(field)) {
+                casts.addRead(
+                        field, members.getter(field).map(Element.class::cast).orElse(field));
+            }
+            Writer writer = writes.get(name(field));
+            if (writer != null && writer.mode().isAssigned()) {
+                casts.addWrite(field, writer.member());
+            }
+        }
+        return casts.casts();
     }
 
     /** Reports the creator that would set all fields if it were accessible, or else each field that is not set. */
@@ -104,20 +129,19 @@ final class ClassAccessReader {
         }
     }
 
-    private Optional<Write> plainWrite(VariableElement field) {
+    private Optional<Writer> plainWrite(VariableElement field) {
         if (isFinal(field)) {
             return Optional.empty();
         }
         return members.setter(field, parameter -> members.hasType(field, parameter))
-                .map(setter -> new Write(Mode.SETTER, name(setter)))
-                .or(() -> Optional.of(new Write(Mode.ASSIGNMENT, name(field)))
-                        .filter(any -> members.isAccessible(field)));
+                .map(setter -> new Writer(Mode.SETTER, setter))
+                .or(() -> Optional.of(new Writer(Mode.ASSIGNMENT, field)).filter(any -> members.isAccessible(field)));
     }
 
-    private Optional<Write> otherWrite(VariableElement field) {
+    private Optional<Writer> otherWrite(VariableElement field) {
         Optional<ExecutableElement> setter = members.setter(field, parameter -> members.fits(field, parameter));
         if (!isFinal(field)) {
-            return setter.map(method -> new Write(Mode.SETTER, name(method)));
+            return setter.map(method -> new Writer(Mode.SETTER, method));
         }
         TypeMirror type = members.typeOf(field);
         TypeElement element = type instanceof DeclaredType declared ? (TypeElement) declared.asElement() : null;
@@ -133,14 +157,14 @@ final class ClassAccessReader {
         if (isMutable
                 && setter.isPresent()
                 && setter.orElseThrow().getReturnType().getKind() == TypeKind.VOID) {
-            return Optional.of(new Write(Mode.FINAL_SETTER, name(setter.orElseThrow())));
+            return Optional.of(new Writer(Mode.FINAL_SETTER, setter.orElseThrow()));
         }
         if (field.getConstantValue() != null) {
-            return Optional.of(new Write(Mode.CONSTANT, name(field)));
+            return Optional.of(new Writer(Mode.CONSTANT, field));
         }
         boolean isEnum = element != null && element.getKind() == ElementKind.ENUM;
         return (isCollection || isEnum) && !mayComeFromParameter(field)
-                ? Optional.of(new Write(isEnum ? Mode.CONSTANT : Mode.FILL, name(field)))
+                ? Optional.of(new Writer(isEnum ? Mode.CONSTANT : Mode.FILL, field))
                 : Optional.empty();
     }
 
@@ -174,7 +198,17 @@ final class ClassAccessReader {
                                 .count())
                         .thenComparing(creator -> !creator.parameters.isEmpty())
                         .thenComparing(creator -> -creator.parameters.size())
-                        .thenComparing(creator -> names(creator).toString()));
+                        .thenComparing(creator -> names(creator).toString())
+                        .thenComparing(this::countInexact));
+    }
+
+    /** Counts the parameters with a box or a wildcard, so that of two otherwise equal creators the exact one is chosen. */
+    private long countInexact(Creator creator) {
+        return IntStream.range(0, creator.parameters.size())
+                .filter(i -> !members.hasType(
+                        creator.parameters.get(i),
+                        creator.method.getParameters().get(i).asType()))
+                .count();
     }
 
     private Optional<Creator> match(ExecutableElement method, boolean isPlain) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
@@ -159,9 +160,15 @@ final class ClassMembers {
 
     /** Returns whether the codec can use a member through the class, and so can the builder of a record with the class. */
     boolean isAccessible(Element member) {
-        Set<Modifier> modifiers = member.getModifiers();
-        return modifiers.contains(Modifier.PUBLIC)
-                || (!modifiers.contains(Modifier.PRIVATE) && context.isLocal(member, use) && isLocal());
+        return context.isAccessible(member, use) && (member.getModifiers().contains(Modifier.PUBLIC) || isLocal());
+    }
+
+    /** Returns whether the codec and that builder can name a type. */
+    boolean canName(TypeMirror type) {
+        return TypeNames.classes(type)
+                .flatMap(each ->
+                        Stream.<Element>iterate(each, TypeElement.class::isInstance, Element::getEnclosingElement))
+                .allMatch(each -> context.isAccessible(each, use));
     }
 
     /** Returns whether the class is in the package of the codec and of that builder. */

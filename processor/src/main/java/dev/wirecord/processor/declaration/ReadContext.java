@@ -242,6 +242,12 @@ final class ReadContext {
                 .allMatch(user -> elements.getPackageOf(user).equals(home));
     }
 
+    /** Returns whether the modifiers of an element let the codec and that builder use it. */
+    boolean isAccessible(Element element, SourceAnchor use) {
+        Set<Modifier> modifiers = element.getModifiers();
+        return modifiers.contains(Modifier.PUBLIC) || (!modifiers.contains(Modifier.PRIVATE) && isLocal(element, use));
+    }
+
     private void requireModifiers(Element element, SourceAnchor use) {
         Name name = element.getSimpleName();
         if (!isLocal(element, use) && !element.getModifiers().contains(Modifier.PUBLIC)) {

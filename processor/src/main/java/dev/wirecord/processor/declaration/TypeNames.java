@@ -65,6 +65,22 @@ final class TypeNames {
         return Optional.empty();
     }
 
+    /** Returns the classes that generated code names when it spells a type. */
+    static Stream<TypeElement> classes(TypeMirror type) {
+        return switch (type.getKind()) {
+            case ARRAY -> classes(((ArrayType) type).getComponentType());
+            case WILDCARD ->
+                Stream.of(((WildcardType) type).getExtendsBound(), ((WildcardType) type).getSuperBound())
+                        .filter(Objects::nonNull)
+                        .flatMap(TypeNames::classes);
+            case DECLARED ->
+                Stream.concat(
+                        Stream.of((TypeElement) ((DeclaredType) type).asElement()),
+                        ((DeclaredType) type).getTypeArguments().stream().flatMap(TypeNames::classes));
+            default -> Stream.empty();
+        };
+    }
+
     /** Returns the qualified name without type arguments and annotations. */
     static String qualified(TypeMirror type) {
         return type instanceof DeclaredType declared

@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
+import dev.wirecord.processor.model.Cast.Operand;
 import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.ClassAccess.Mode;
 import dev.wirecord.processor.model.FieldModel;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -133,7 +135,7 @@ final class ClassMethods {
                 access.factory() == null
                         ? CodeBlock.of("new $T", struct.className())
                         : CodeBlock.of("$T.$N", struct.className(), access.factory()),
-                join(access.parameters(), this::argument, ",$W"));
+                join(access.parameters(), each -> cast(each, Operand.CREATOR_ARGUMENT, argument(each)), ",$W"));
         body.statement(
                 "$L = $L",
                 body.variable(struct.className(), instance),
@@ -188,8 +190,31 @@ final class ClassMethods {
     }
 
     CodeBlock value(String component) {
+        return read(access, instance, component);
+    }
+
+    /** Returns the expression that calls a field's getter, or else reads the field, of the instance in a variable. */
+    static CodeBlock read(ClassAccess access, String variable, String component) {
+        CodeBlock receiver = receiver(access.cast(component, Operand.READ_INSTANCE), variable);
         String getter = access.getters().get(component);
-        return getter != null ? CodeBlock.of("$N.$N()", instance, getter) : CodeBlock.of("$N.$N", instance, component);
+        return getter != null ? CodeBlock.of("$L.$N()", receiver, getter) : CodeBlock.of("$L.$N", receiver, component);
+    }
+
+    /** Returns the instance as the expression before a field's setter, or before the field in an assignment. */
+    CodeBlock writtenInstance(String component) {
+        return receiver(access.cast(component, Operand.WRITTEN_INSTANCE), instance);
+    }
+
+    private static CodeBlock receiver(Optional<TypeName> cast, String variable) {
+        return cast.map(type -> CodeBlock.of("(($T) $N)", type, variable))
+                .orElseGet(() -> CodeBlock.of("$N", variable));
+    }
+
+    /** Returns an argument with the cast that it needs to select the chosen overload, if any. */
+    CodeBlock cast(String component, Operand operand, CodeBlock argument) {
+        return access.cast(component, operand)
+                .map(type -> CodeBlock.of("($T) $L", type, argument))
+                .orElse(argument);
     }
 
     /** Returns the value for the instance. */
@@ -213,10 +238,6 @@ final class ClassMethods {
 
     LocalNames locals() {
         return locals;
-    }
-
-    String instance() {
-        return instance;
     }
 
     TypeName type(String component) {

@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.TypeName;
 import dev.wirecord.processor.model.Carrier;
+import dev.wirecord.processor.model.Cast.Operand;
 import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.processor.model.ClassAccess.Mode;
 import dev.wirecord.processor.model.ClassAccess.Write;
@@ -65,7 +66,7 @@ final class FieldWrites {
         body.forEach(order, component -> {
             boolean isBeforeSetter =
                     order.stream().skip(order.indexOf(component) + 1L).anyMatch(this::callsSetter);
-            if (isAssigned(component) && isBeforeSetter) {
+            if (mode(component).isAssigned() && isBeforeSetter) {
                 conditions.add(writeChecked(body, component));
             } else {
                 write(body, component, methods.argument(component));
@@ -133,7 +134,7 @@ final class FieldWrites {
     CodeBlock restoring(String restorer) {
         CodeBlock.Builder code = CodeBlock.builder().addStatement("$1T $2N = new $1T()", RESTORER, restorer);
         for (String component : order) {
-            if (!isAssigned(component)) {
+            if (!mode(component).isAssigned()) {
                 continue;
             }
             CodeBlock call = CodeBlock.of(
@@ -167,14 +168,9 @@ final class FieldWrites {
     }
 
     private void write(MethodBody body, String component, CodeBlock argument) {
-        if (!isParameter(component) && isAssigned(component)) {
+        if (!isParameter(component) && mode(component).isAssigned()) {
             body.add(when(guard(component), expression(component, argument)));
         }
-    }
-
-    /** Returns whether a field gets its value from a setter or an assignment. */
-    private boolean isAssigned(String component) {
-        return mode(component) != Mode.FILL && mode(component) != Mode.CONSTANT;
     }
 
     /** Returns the conditions for setting a field; it keeps its own value if they do not hold. */
@@ -189,9 +185,15 @@ final class FieldWrites {
                         "$L.$LValue()", given, methods.type(component).unbox().withoutAnnotations())
                 : given;
         Write write = Objects.requireNonNull(access.writes().get(component));
+        CodeBlock instance = methods.writtenInstance(component);
         return switch (write.mode()) {
-            case SETTER, FINAL_SETTER -> CodeBlock.of("$N.$N($L)", methods.instance(), write.member(), argument);
-            case ASSIGNMENT -> CodeBlock.of("$N.$N = $L", methods.instance(), write.member(), argument);
+            case SETTER, FINAL_SETTER ->
+                CodeBlock.of(
+                        "$L.$N($L)",
+                        instance,
+                        write.member(),
+                        methods.cast(component, Operand.SETTER_ARGUMENT, argument));
+            case ASSIGNMENT -> CodeBlock.of("$L.$N = $L", instance, write.member(), argument);
             case FILL ->
                 CodeBlock.of(
                         "$T.fill($L, $L, $L)", VALUES, methods.place(component), methods.value(component), argument);

@@ -17,10 +17,11 @@ final class Instances {
 
     /** Returns the expression that reads a component of the instance in a variable. */
     static CodeBlock read(StructModel struct, String variable, String component) {
-        String getter =
-                struct.access() instanceof ClassAccess access ? access.getters().get(component) : component;
-        return getter != null
-                ? CodeBlock.of("$N.$N()", variable, getter)
+        if (!(struct.access() instanceof ClassAccess access)) {
+            return CodeBlock.of("$N.$N()", variable, component);
+        }
+        return access.getters().containsKey(component)
+                ? ClassMethods.read(access, variable, component)
                 : CodeBlock.of("$N($N)", ClassMethods.accessorName(component), variable);
     }
 

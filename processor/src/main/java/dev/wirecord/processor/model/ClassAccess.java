@@ -4,6 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeName;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param superclasses the superclasses below {@code Object}, the nearest first
  * @param isFinal whether an instance cannot be of a subclass
  * @param json what Jackson calls the class and its fields
+ * @param casts the casts that select these members where Java would select others
  */
 public record ClassAccess(
         SortedMap<String, String> getters,
@@ -25,12 +27,21 @@ public record ClassAccess(
         SortedMap<String, Write> writes,
         List<ClassName> superclasses,
         boolean isFinal,
-        JsonNames json)
+        JsonNames json,
+        List<Cast> casts)
         implements StructAccess {
 
     /** Returns whether a never-null field, with its declared type and default, is left unset if its value is missing. */
     public boolean keepsInitializer(String field, TypeName type, @Nullable String defaultText) {
         return type.isPrimitive() && defaultText == null && !parameters.contains(field);
+    }
+
+    /** Returns the type that an expression must be cast to where a field is read or set; empty if it needs no cast. */
+    public Optional<TypeName> cast(String field, Cast.Operand operand) {
+        return casts.stream()
+                .filter(cast -> cast.field().equals(field) && cast.operand() == operand)
+                .map(Cast::type)
+                .findFirst();
     }
 
     /** The ways to give a field its value. */
@@ -47,6 +58,11 @@ public record ClassAccess(
         /** Returns whether the field is final, so that decoding must verify its value. */
         public boolean isFinal() {
             return this != SETTER && this != ASSIGNMENT;
+        }
+
+        /** Returns whether the field gets its value from a setter or an assignment. */
+        public boolean isAssigned() {
+            return this != FILL && this != CONSTANT;
         }
     }
 

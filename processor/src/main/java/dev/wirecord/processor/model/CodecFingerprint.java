@@ -36,7 +36,8 @@ public final class CodecFingerprint {
             inputs.add(List.of(struct.className(), struct.schema().versions(), struct.components()));
             // Not for records, whose released fingerprints must stay valid.
             if (struct.access() instanceof ClassAccess access) {
-                inputs.add(access);
+                inputs.add(describe(access));
+                inputs.addAll(access.casts());
             }
             for (FieldModel field : struct.schemaFields()) {
                 inputs.add(inputs(field));
@@ -48,6 +49,19 @@ public final class CodecFingerprint {
             }
         }
         return Hashes.sha256(inputs.toString(), 8);
+    }
+
+    /** Returns the text that released fingerprints have for a class. Anything new must be a separate input. */
+    private static String describe(ClassAccess access) {
+        return "ClassAccess[getters=%s, factory=%s, parameters=%s, writes=%s, superclasses=%s, isFinal=%s, json=%s]"
+                .formatted(
+                        access.getters(),
+                        access.factory(),
+                        access.parameters(),
+                        access.writes(),
+                        access.superclasses(),
+                        access.isFinal(),
+                        access.json());
     }
 
     private static List<Object> inputs(FieldModel field) {
