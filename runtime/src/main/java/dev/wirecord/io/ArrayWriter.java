@@ -1,7 +1,9 @@
 package dev.wirecord.io;
 
 import dev.wirecord.error.InvalidValueException;
+import dev.wirecord.type.Float64List;
 import dev.wirecord.type.Int32List;
+import dev.wirecord.type.Int64List;
 import dev.wirecord.type.ObjectList;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -147,6 +149,9 @@ public final class ArrayWriter {
         if (values instanceof Int32List numbers) {
             return numbers.put(out, start);
         }
+        if (CommonLists.accepts(values)) {
+            return CommonLists.putInt32s(out, start, values);
+        }
         return values == null ? start : putBoxes(out, start, values);
     }
 
@@ -201,12 +206,28 @@ public final class ArrayWriter {
 
     /** Puts int64s. */
     public static int putInt64List(Output out, int start, List<Long> values) {
+        if (values instanceof Int64List numbers) {
+            return putInt64s(out, start, numbers);
+        }
+        if (CommonLists.accepts(values)) {
+            return CommonLists.putInt64s(out, start, values);
+        }
         List<Long> elements = indexed(values);
         int at = start;
         for (int i = 0; i < elements.size(); i++) {
             at = out.putInt64(at, element(elements, i));
         }
         return at;
+    }
+
+    private static int putInt64s(Output out, int start, Int64List values) {
+        int size = values.size();
+        out.requireRoom(start, size, Long.BYTES);
+        byte[] bytes = out.buffer;
+        for (int i = 0; i < size; i++) {
+            BigEndian.putLong(bytes, start + i * Long.BYTES, values.getLong(i));
+        }
+        return start + size * Long.BYTES;
     }
 
     /** Puts float64s. */
@@ -225,12 +246,28 @@ public final class ArrayWriter {
 
     /** Puts float64s. */
     public static int putFloat64List(Output out, int start, List<Double> values) {
+        if (values instanceof Float64List numbers) {
+            return putFloat64s(out, start, numbers);
+        }
+        if (CommonLists.accepts(values)) {
+            return CommonLists.putFloat64s(out, start, values);
+        }
         List<Double> elements = indexed(values);
         int at = start;
         for (int i = 0; i < elements.size(); i++) {
             at = out.putFloat64(at, element(elements, i));
         }
         return at;
+    }
+
+    private static int putFloat64s(Output out, int start, Float64List values) {
+        int size = values.size();
+        out.requireRoom(start, size, Double.BYTES);
+        byte[] bytes = out.buffer;
+        for (int i = 0; i < size; i++) {
+            BigEndian.putLong(bytes, start + i * Double.BYTES, Double.doubleToRawLongBits(values.getDouble(i)));
+        }
+        return start + size * Double.BYTES;
     }
 
     /** Puts uuids. */
@@ -337,7 +374,10 @@ public final class ArrayWriter {
     }
 
     private static <E> E element(List<E> values, int index) {
-        E value = values.get(index);
+        return nonNull(values.get(index), index);
+    }
+
+    static <E> E nonNull(E value, int index) {
         if (value == null) {
             throw nullElement(index);
         }
