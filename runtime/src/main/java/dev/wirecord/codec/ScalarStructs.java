@@ -476,7 +476,7 @@ public final class ScalarStructs {
     }
 
     /** Writes the marker of a present struct, and ensures capacity for a value of this size and for {@link #end}. */
-    private static int begin(Output out, int at, int size) {
+    static int begin(Output out, int at, int size) {
         out.requireRoom(at, size + 2);
         return out.setInt8(at, (byte) 1);
     }
@@ -487,7 +487,7 @@ public final class ScalarStructs {
         return out.setInt32(out.setInt64(at, seconds), nanos);
     }
 
-    private int end(Output out, int at) {
+    int end(Output out, int at) {
         return flexible ? out.setInt8(at, (byte) 0) : at;
     }
 }

@@ -6,6 +6,7 @@ import dev.wirecord.io.Input;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,13 @@ public final class TaggedReads {
         return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableInt32(in));
     }
 
+    /** Reads an int32 without a box, and returns {@code ifNull} for null. */
+    public static int readInt32(Input in, int head, int tag, int ifNull) {
+        return isPlain(in, head, 4)
+                ? in.getInt32(take(in, 4))
+                : Objects.requireNonNullElse(readInt32(in, head, tag), ifNull);
+    }
+
     /** Reads an int64, or null. */
     public static @Nullable Long readInt64(Input in, int head, int tag) {
         if (isPlain(in, head, 8)) {
@@ -55,12 +63,41 @@ public final class TaggedReads {
         return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableInt64(in));
     }
 
+    /** Reads an int64 without a box, and returns {@code ifNull} for null. */
+    public static long readInt64(Input in, int head, int tag, long ifNull) {
+        return isPlain(in, head, 8)
+                ? in.getInt64(take(in, 8))
+                : Objects.requireNonNullElse(readInt64(in, head, tag), ifNull);
+    }
+
     /** Reads a float64, or null. */
     public static @Nullable Double readFloat64(Input in, int head, int tag) {
         if (isPlain(in, head, 8)) {
             return in.getFloat64(take(in, 8));
         }
         return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableFloat64(in));
+    }
+
+    /** Reads a float64 without a box, and returns {@code ifNull} for null. */
+    public static double readFloat64(Input in, int head, int tag, double ifNull) {
+        return isPlain(in, head, 8)
+                ? in.getFloat64(take(in, 8))
+                : Objects.requireNonNullElse(readFloat64(in, head, tag), ifNull);
+    }
+
+    /** Reads a float64 as a float, or null. */
+    public static @Nullable Float readFloat(Input in, int head, int tag) {
+        if (isPlainFloat(in, head)) {
+            return (float) in.getFloat64(take(in, 8));
+        }
+        return end(in, tag, in.skipFieldHead(head), TAGGED.readNullableFloat(in));
+    }
+
+    /** Reads a float64 as a float without a box, and returns {@code ifNull} for null. */
+    public static float readFloat(Input in, int head, int tag, float ifNull) {
+        return isPlainFloat(in, head)
+                ? (float) in.getFloat64(take(in, 8))
+                : Objects.requireNonNullElse(readFloat(in, head, tag), ifNull);
     }
 
     /** Reads a UUID, or null. */
@@ -110,6 +147,11 @@ public final class TaggedReads {
                 && in.remaining() > HEADER_SIZE + size
                 && in.getInt8(at + TAG_SIZE + 1) == 1
                 && in.getInt8(at + HEADER_SIZE + size) == 0;
+    }
+
+    /** Leaves an infinite result to the general path, which rejects a float64 that is too large for a float. */
+    private static boolean isPlainFloat(Input in, int head) {
+        return isPlain(in, head, 8) && !Float.isInfinite((float) in.getFloat64(in.take(0) + HEADER_SIZE));
     }
 
     /** Moves past a {@linkplain #isPlain plain} field, and returns the index of its struct's fields. */

@@ -35,7 +35,7 @@ final class ReadEmitter {
         this.takers = takers;
         this.span = span;
         this.arrays = arrays;
-        this.values = new ValueReads(names, accessors.enums(), span, arrays);
+        this.values = new ValueReads(names, accessors, span, arrays);
     }
 
     /** The method that reads one struct. */
@@ -115,11 +115,17 @@ final class ReadEmitter {
 
     /** Returns the type of the variable that a field is read into. */
     TypeName type(FieldModel field) {
+        if (accessors.isUnboxed(field)) {
+            return field.declared().javaType();
+        }
         return accessors.enums().find(field).map(EnumField::type).orElseGet(field::wireType);
     }
 
     /** What a local variable holds until its field is read. The default of a struct is made when it is sure to be needed. */
     CodeBlock initialValue(FieldModel field, boolean tagged) {
+        if (accessors.isUnboxed(field)) {
+            return accessors.unboxedDefault(field);
+        }
         return tagged && Defaults.isStruct(field)
                 ? CodeBlock.of("null")
                 : accessors.enums().defaultValue(field).orElseGet(() -> Defaults.value(field));

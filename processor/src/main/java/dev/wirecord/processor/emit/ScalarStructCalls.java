@@ -13,7 +13,10 @@ final class ScalarStructCalls {
 
     // The types that TaggedReads has a method for. Others are too rare to be worth one.
     private static final Set<String> READ_AS_FIELDS =
-            Set.of("Boolean", "Int32", "Int64", "Float64", "Uuid", "LocalDate", "Instant", "BigDecimal");
+            Set.of("Boolean", "Int32", "Int64", "Float", "Float64", "Uuid", "LocalDate", "Instant", "BigDecimal");
+
+    // Those whose method has an overload without a box. A boolean has none, because its boxes are constants.
+    private static final Set<String> READ_AS_PRIMITIVES = Set.of("Int32", "Int64", "Float", "Float64");
 
     private final StructModel struct;
     private final String encoding;
@@ -46,6 +49,13 @@ final class ScalarStructCalls {
         return Optional.of(typeName())
                 .filter(READ_AS_FIELDS::contains)
                 .map(type -> CodeBlock.of("$T.read$L(in, head, $L)", RuntimeNames.TAGGED_READS, type, tag));
+    }
+
+    /** Returns the call that reads a whole tagged field as a primitive, if the type has one. */
+    Optional<CodeBlock> readPrimitiveField(CodeBlock tag, CodeBlock ifNull) {
+        return Optional.of(typeName())
+                .filter(READ_AS_PRIMITIVES::contains)
+                .map(type -> CodeBlock.of("$T.read$L(in, head, $L, $L)", RuntimeNames.TAGGED_READS, type, tag, ifNull));
     }
 
     /** Returns the call that writes a whole tagged field, or nothing for null. */

@@ -159,7 +159,7 @@ final class TaggedWriteEmitter {
         CodeBlock tag = CodeBlock.of("/* tag= */ $L", field.schema().tag());
         int first =
                 versions.stream().filter(field.schema()::isTagged).findFirst().orElseThrow();
-        CodeBlock code = values.taggedField(field, tag, accessors.wireValue(variable, field))
+        CodeBlock code = values.taggedField(field, tag, accessors.taggedValue(variable, field))
                 .map(call -> CodeBlock.builder().addStatement("at = $L", call).build())
                 .orElseGet(() -> values.readOnce(
                         variable,

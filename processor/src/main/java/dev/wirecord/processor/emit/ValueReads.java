@@ -13,13 +13,15 @@ import java.util.Optional;
 final class ValueReads {
 
     private final MethodNames names;
+    private final Accessors accessors;
     private final EnumFields enums;
     private final VersionSpan span;
     private final StructArrays arrays;
 
-    ValueReads(MethodNames names, EnumFields enums, VersionSpan span, StructArrays arrays) {
+    ValueReads(MethodNames names, Accessors accessors, VersionSpan span, StructArrays arrays) {
         this.names = names;
-        this.enums = enums;
+        this.accessors = accessors;
+        this.enums = accessors.enums();
         this.span = span;
         this.arrays = arrays;
     }
@@ -40,7 +42,8 @@ final class ValueReads {
         boolean nullable = field.schema().isNullable(version);
         if (field.carrier() == Carrier.STRUCT && nullable) {
             return field.struct().isScalar()
-                    ? ScalarStructCalls.tagged(field.struct()).read(/* nullable= */ true)
+                    ? accessors.assigned(
+                            field, ScalarStructCalls.tagged(field.struct()).read(/* nullable= */ true))
                     : CodeBlock.of("in.readTaggedStructMarker() ? $L : null", call(field.struct(), body));
         }
         return encoded(field, true, nullable, body);
@@ -52,14 +55,20 @@ final class ValueReads {
             return Optional.empty();
         }
         if (field.struct() != null) {
-            return field.struct().isScalar()
-                    ? ScalarStructCalls.tagged(field.struct()).readField(tag)
-                    : Optional.empty();
+            return field.struct().isScalar() ? scalarStructField(field, tag) : Optional.empty();
         }
         return field.scalar() == ScalarType.STRING
                         && enums.read(field, /* nullable= */ true).isEmpty()
                 ? Optional.of(CodeBlock.of("$T.readString(in, head, $L)", RuntimeNames.TAGGED_READS, tag))
                 : Optional.empty();
+    }
+
+    private Optional<CodeBlock> scalarStructField(FieldModel field, CodeBlock tag) {
+        ScalarStructCalls calls = ScalarStructCalls.tagged(field.struct());
+        Optional<CodeBlock> primitive = accessors.isUnboxed(field)
+                ? calls.readPrimitiveField(tag, accessors.unboxedDefault(field))
+                : Optional.empty();
+        return primitive.or(() -> calls.readField(tag).map(read -> accessors.assigned(field, read)));
     }
 
     /** Returns the call that reads a struct that is not null. */

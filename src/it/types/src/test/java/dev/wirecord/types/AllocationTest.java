@@ -154,6 +154,23 @@ class AllocationTest {
         assertAtMost(cases + arrayOfReferences(), read(Steps.class, steps));
     }
 
+    record Tick(long at, int size, float price, double volume, boolean isBuy, byte venue) {}
+
+    @KafkaEvent(byName = true)
+    record Ticks(List<Tick> all) {}
+
+    @Test
+    void primitivesOfAnEventByNameAreNotBoxed() {
+        Ticks ticks = new Ticks(Collections.nCopies(COUNT, new Tick(1000, 1000, 1.5f, 2.5, true, (byte) -100)));
+        long records = Allocation.of(() -> {
+            for (int i = 0; i < COUNT; i++) {
+                sink[i] = new Tick(i, i, i, i, true, (byte) 1);
+            }
+        });
+        assertAtMost(0, written(Ticks.class, ticks));
+        assertAtMost(records + arrayOfReferences(), read(Ticks.class, ticks));
+    }
+
     private Object[] sink = new Object[COUNT];
 
     private long arrayOfReferences() {
