@@ -9,6 +9,7 @@ import dev.wirecord.kafka.FetchRequest.FetchTopic;
 import dev.wirecord.kafka.FetchRequestBuilder;
 import dev.wirecord.kafka.FetchRequest_FetchPartitionBuilder;
 import dev.wirecord.kafka.FetchRequest_FetchTopicBuilder;
+import dev.wirecord.kafka.FetchResponse;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.RecordFilter;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,6 +38,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +57,9 @@ class RecordFilterBacklogTest {
 
     private static final int FEW_RECORDS = 5;
 
+    /** A fetch as the broker saw it. A throttled response has a throttle time and no partitions. */
+    private record Fetch(int maxBytes, boolean isThrottled) {}
+
     private final String broker = SharedBroker.get().bootstrapServers();
     private final Map<String, UUID> topicIds = new HashMap<>();
     private final Map<UUID, String> topicNames = new HashMap<>();
@@ -66,7 +73,7 @@ class RecordFilterBacklogTest {
         AtomicLong fetched = new AtomicLong();
 
         try (KafkaProxy gateway = gateway(counting(delivered), FILTER, counting(fetched));
-                KafkaConsumer<byte[], byte[]> consumer = consumer(gateway)) {
+                KafkaConsumer<byte[], byte[]> consumer = consumer(gateway, Map.of())) {
             consumer.assign(partitions);
             partitions.forEach(partition -> consumer.seek(partition, 0));
             long[] offsets = new long[partitions.size()];
@@ -78,6 +85,31 @@ class RecordFilterBacklogTest {
         }
 
         assertTrue(fetched.get() < 2 * delivered.get(), fetched + " bytes were fetched to deliver " + delivered);
+    }
+
+    /** The bytes that the filter discards count towards the quota, so large fetches would slow the consumer down further. */
+    @Test
+    void fetchesStayLoweredWhileTheBrokerThrottlesTheConsumer() throws Exception {
+        // The broker allows a burst of ten seconds' quota. That is two unlowered fetches, and a third of the backlog.
+        int clientMaxBytes = 150_000;
+        String clientId = "backlog-throttled";
+        List<TopicPartition> partitions = fill("backlog-throttled", 10, 100);
+        setFetchQuota(clientId, 30_000);
+        Map<String, Object> configs = Map.of("client.id", clientId, "fetch.max.bytes", clientMaxBytes);
+        List<Fetch> fetches = new CopyOnWriteArrayList<>();
+
+        try (KafkaProxy gateway = gateway(FILTER.withMaxUncompressedBytes(2 * SMALL_LIMIT), recording(fetches));
+                KafkaConsumer<byte[], byte[]> consumer = consumer(gateway, configs)) {
+            consumer.assign(partitions);
+            partitions.forEach(partition -> consumer.seek(partition, 0));
+            Await.until("two throttled responses", () -> {
+                consumer.poll(Duration.ofMillis(100));
+                return fetches.stream().filter(Fetch::isThrottled).count() >= 2;
+            });
+        }
+
+        assertEquals(new Fetch(clientMaxBytes, false), fetches.get(0));
+        assertTrue(fetches.stream().skip(1).allMatch(fetch -> fetch.maxBytes() < clientMaxBytes), fetches::toString);
     }
 
     @Test
@@ -142,6 +174,16 @@ class RecordFilterBacklogTest {
                 .toList();
     }
 
+    private void setFetchQuota(String clientId, double bytesPerSecond) throws Exception {
+        ClientQuotaAlteration quota = new ClientQuotaAlteration(
+                new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, clientId)),
+                List.of(new ClientQuotaAlteration.Op("consumer_byte_rate", bytesPerSecond)));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker))) {
+            admin.alterClientQuotas(List.of(quota)).all().get();
+            Await.changes(admin);
+        }
+    }
+
     private KafkaProxy gateway(Filter... filters) {
         var builder = KafkaProxy.builder(broker).history(false);
         for (Filter filter : filters) {
@@ -159,11 +201,21 @@ class RecordFilterBacklogTest {
         });
     }
 
-    private static KafkaConsumer<byte[], byte[]> consumer(KafkaProxy gateway) {
-        return new KafkaConsumer<>(
-                Map.of("bootstrap.servers", gateway.address()),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+    private static Filter recording(List<Fetch> fetches) {
+        return (request, context, next) -> next.send(request).thenApply(response -> {
+            if (request.body() instanceof FetchRequest fetch && response.body() instanceof FetchResponse body) {
+                boolean isThrottled =
+                        body.throttleTimeMs() > 0 && body.responses().isEmpty();
+                fetches.add(new Fetch(fetch.maxBytes(), isThrottled));
+            }
+            return response;
+        });
+    }
+
+    private static KafkaConsumer<byte[], byte[]> consumer(KafkaProxy gateway, Map<String, Object> otherConfigs) {
+        Map<String, Object> configs = new HashMap<>(otherConfigs);
+        configs.put("bootstrap.servers", gateway.address());
+        return new KafkaConsumer<>(configs, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
     private static FetchRequest fullFetch(FetchTopic... topics) {

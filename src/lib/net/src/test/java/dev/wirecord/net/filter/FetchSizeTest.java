@@ -37,6 +37,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** How the record filter sizes Fetch requests, without sockets. {@code RecordFilterBacklogTest} uses a real broker. */
@@ -58,6 +59,7 @@ class FetchSizeTest {
 
     private boolean mapperFails;
     private Records stored = COMPRESSED;
+    private @Nullable FetchResponse nextResponse;
     private UnaryOperator<Response> laterFilter = UnaryOperator.identity();
 
     private final RecordFilter filter = Filter.records(
@@ -108,6 +110,26 @@ class FetchSizeTest {
         fetch(request(ORDERS));
 
         assertEquals(request(ORDERS).build(), lastForwarded());
+    }
+
+    @Test
+    void staysLoweredAfterThrottledResponses() throws Exception {
+        fetch(request(ORDERS));
+        fetchAndGet(new FetchResponseBuilder().throttleTimeMs(100));
+        fetchAndGet(new FetchResponseBuilder().throttleTimeMs(100));
+        fetch(request(ORDERS));
+
+        int fitted = 4 * COMPRESSED.sizeInBytes();
+        assertEquals(List.of(CLIENT_MAX_BYTES, fitted, fitted, fitted), forwardedMaxBytes());
+    }
+
+    @Test
+    void staysLoweredAfterTheBrokerHasEvictedTheFetchSession() throws Exception {
+        fetch(request(ORDERS));
+        fetchAndGet(new FetchResponseBuilder().errorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
+        fetch(request(ORDERS));
+
+        assertEquals(4 * COMPRESSED.sizeInBytes(), lastForwarded().maxBytes());
     }
 
     @Test
@@ -222,6 +244,12 @@ class FetchSizeTest {
         return (FetchResponse) await(send(request)).body();
     }
 
+    /** Sends a fetch to which the broker returns the given response instead of its records. */
+    private void fetchAndGet(FetchResponseBuilder response) throws Exception {
+        nextResponse = response.build();
+        fetch(request(ORDERS));
+    }
+
     private static Response await(CompletableFuture<Response> response) throws Exception {
         return response.get(60, TimeUnit.SECONDS);
     }
@@ -238,6 +266,11 @@ class FetchSizeTest {
     private CompletionStage<Response> broker(Request request) {
         FetchRequest fetch = (FetchRequest) request.body();
         forwarded.add(fetch);
+        FetchResponse replacement = nextResponse;
+        if (replacement != null) {
+            nextResponse = null;
+            return completedFuture(request.respond(replacement));
+        }
         int remaining = Math.max(fetch.maxBytes(), stored.sizeInBytes());
         List<FetchableTopicResponse> topics = new ArrayList<>();
         for (FetchTopic topic : fetch.topics()) {
