@@ -26,7 +26,8 @@ public final class ShareSession {
 
     /**
      * Makes later responses fit into the filter's limit. Each release counts as a delivery attempt, so a record that is deferred
-     * again and again would be archived without ever being delivered.
+     * again and again would be archived without ever being delivered. The size therefore drops to half of what fitted, and
+     * grows only by doubling. The filter's {@code FetchSize} needs no such margin, because a Fetch can be repeated without limit.
      *
      * @param usage the part of the limit that the last response used
      * @param passedBytes the compressed size of its batches that fitted
