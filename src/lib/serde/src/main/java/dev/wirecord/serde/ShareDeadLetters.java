@@ -21,48 +21,62 @@ final class ShareDeadLetters {
 
     private ShareDeadLetters() {}
 
-    /**
-     * Returns the codec of the source topic for a dead letter that has no other class, and otherwise {@code listed}.
-     *
-     * @param listed the codec that the record would have without the broker's headers
-     */
+    /** Returns the codec of a dead letter's source topic, or null if the record is not a dead letter or that topic has no class. */
     static <T> @Nullable MessageCodec<T> codec(
+            ByTopic<MessageCodec<T>> mapping, @Nullable String topic, @Nullable Headers headers) {
+        if (topic == null || headers == null || !appliesTo(mapping, topic)) {
+            return null;
+        }
+        String source = sourceTopic(topic, headers);
+        return source == null ? null : mapping.find(source, null);
+    }
+
+    /**
+     * Logs a warning if a record that is read as the default class may be the dead letter of another event. The broker's headers
+     * cannot override that class, because an event that is derived from a dead letter has the same headers.
+     *
+     * @param listed the codec that reads the record
+     */
+    static <T> void warnIfAmbiguous(
             ByTopic<MessageCodec<T>> mapping,
             @Nullable String topic,
             @Nullable Headers headers,
-            @Nullable MessageCodec<T> listed,
+            MessageCodec<T> listed,
             Warnings warnings) {
-        if (topic == null || headers == null || mapping.mapped().isEmpty()) {
-            return listed;
+        if (topic == null
+                || headers == null
+                || !appliesTo(mapping, topic)
+                || !topic.startsWith(PREFIX)
+                || hasEntryOrSourceHeader(mapping, topic, headers)) {
+            return;
         }
-        // The topic is tested first, because the headers that a state store passes must not be read.
-        if (!TypeHeaders.appliesTo(topic)
-                || (listed != null && !isOverridable(mapping, topic, headers))
-                || TypeHeader.read(topic, headers) != null) {
-            return listed;
+        String source = sourceTopic(topic, headers);
+        if (source == null) {
+            return;
         }
-        String source = SourceHeader.topicName(headers.lastHeader(TOPIC_HEADER));
-        MessageCodec<T> original = source == null ? null : mapping.find(source, null);
-        if (source == null || original == null) {
-            return listed;
+        MessageCodec<T> original = mapping.find(source, null);
+        // As with the type header, a copy counts as the same event as its original.
+        if (original != null && !mapping.typeName(listed).equals(mapping.typeName(original))) {
+            warnings.once(
+                    TOPIC_HEADER + " " + topic, () -> ambiguous(topic, listed, source, original, mapping.isKey()));
         }
-        if (listed == null) {
-            return original;
-        }
-        if (mapping.typeName(listed).equals(mapping.typeName(original))) {
-            // As with the type header, a copy counts as the same event as its original.
-            return listed;
-        }
-        // An event that is derived from a dead letter has the same headers, so they cannot override the default class.
-        warnings.once(TOPIC_HEADER + " " + topic, () -> ambiguous(topic, listed, source, original, mapping.isKey()));
-        return listed;
     }
 
-    /** Returns whether the broker can write to the topic, and neither an entry nor a framework's header selects the class. */
-    private static boolean isOverridable(ByTopic<?> mapping, String topic, Headers headers) {
-        return topic.startsWith(PREFIX)
-                && mapping.namesOf(topic).stream().noneMatch(mapping::hasEntry)
-                && SourceHeader.of(headers).isEmpty();
+    private static boolean appliesTo(ByTopic<?> mapping, String topic) {
+        // This excludes changelog topics, because the headers that a state store passes must not be read.
+        return !mapping.mapped().isEmpty() && TypeHeaders.appliesTo(topic);
+    }
+
+    /** Returns the topic that the broker's header names. Returns null for a record with a type header, which the broker never writes. */
+    private static @Nullable String sourceTopic(String topic, Headers headers) {
+        return TypeHeader.read(topic, headers) == null
+                ? SourceHeader.topicName(headers.lastHeader(TOPIC_HEADER))
+                : null;
+    }
+
+    private static boolean hasEntryOrSourceHeader(ByTopic<?> mapping, String topic, Headers headers) {
+        return mapping.namesOf(topic).stream().anyMatch(mapping::hasEntry)
+                || !SourceHeader.of(headers).isEmpty();
     }
 
     private static String ambiguous(
