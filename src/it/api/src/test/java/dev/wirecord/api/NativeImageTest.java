@@ -2,6 +2,7 @@ package dev.wirecord.api;
 
 import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.support.JavaSource;
@@ -15,16 +16,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Compares the GraalVM reachability metadata of the libraries with what they load by name. A native image has a resource, or
- * finds a class by its name, only if that metadata lists it. Each exception below states why it needs no entry.
+ * Compares the GraalVM metadata of the libraries with what they load by name, and with their static initializers. A native image
+ * has a resource, or finds a class by its name, only if that metadata lists it. Each exception below states why it needs no entry.
  */
 class NativeImageTest {
 
@@ -132,6 +135,22 @@ class NativeImageTest {
         assertEquals(new TreeSet<>(LOOKUPS.keySet()), lookups);
     }
 
+    /** Quarkus initializes every class while it builds an image, unless a library's native-image.properties defers the class. */
+    @Test
+    void everyClassThatCannotBeInitializedAtBuildTimeIsDeferred(@TempDir Path directory) throws Exception {
+        Set<String> classes = new TreeSet<>();
+        Set<String> deferred = new TreeSet<>();
+        for (String library : LIBRARIES) {
+            classes.addAll(classes(library));
+            deferred.addAll(deferredClasses(library));
+        }
+
+        assertEquals(
+                Set.of(),
+                BuildTimeInitialization.problems(classes, deferred, directory),
+                "add these classes to --initialize-at-run-time in their library's native-image.properties");
+    }
+
     /** Returns whether a Kafka client can create the source's class from a config. */
     private static boolean isKafkaPlugin(JavaSource source) throws ClassNotFoundException {
         if (source.imports().stream().noneMatch(name -> name.startsWith("org.apache.kafka."))) {
@@ -166,10 +185,40 @@ class NativeImageTest {
         }
     }
 
-    /** Reads a file from the class path, as the image builder does. The result is empty if the library lacks the file. */
+    /** Returns the names of a library's compiled classes, which include nested, generated and relocated ones. */
+    private static List<String> classes(String library) throws IOException {
+        Path root = Repository.path(library + "/target/classes");
+        try (Stream<Path> files = Files.walk(root.resolve("dev"))) {
+            List<String> names = files.map(file -> root.relativize(file).toString())
+                    .filter(file -> file.endsWith(".class"))
+                    .map(file -> file.replaceFirst("\\.class$", "").replace(File.separatorChar, '.'))
+                    .toList();
+            assertFalse(names.isEmpty(), root + " has no classes");
+            return names;
+        }
+    }
+
+    private static List<String> deferredClasses(String library) throws IOException {
+        Properties properties = new Properties();
+        try (InputStream in = openMetadata(library, "native-image.properties")) {
+            if (in != null) {
+                properties.load(in);
+            }
+        }
+        return Page.matches("--initialize-at-run-time=(\\S+)", properties.getProperty("Args", "")).stream()
+                .flatMap(names -> Stream.of(names.split(",")))
+                .toList();
+    }
+
+    /** Opens a file on the class path, as the image builder does. Returns null if the library lacks the file. */
+    private static InputStream openMetadata(String library, String file) {
+        return NativeImageTest.class.getResourceAsStream(
+                "/META-INF/native-image/dev.wirecord/wirecord-" + library.replaceFirst(".*/", "") + "/" + file);
+    }
+
+    /** Reads a JSON file of the metadata. The result is empty if the library lacks the file. */
     private static JsonNode metadata(String library, String file) throws IOException {
-        String name = "/META-INF/native-image/dev.wirecord/wirecord-" + library.replaceFirst(".*/", "") + "/" + file;
-        try (InputStream in = NativeImageTest.class.getResourceAsStream(name)) {
+        try (InputStream in = openMetadata(library, file)) {
             return in == null
                     ? JsonMapper.shared().missingNode()
                     : JsonMapper.shared().readTree(in);
