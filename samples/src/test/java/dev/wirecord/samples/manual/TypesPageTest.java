@@ -28,6 +28,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the encodings and limits that types.md states. */
 @Tag("slow")
@@ -135,6 +138,22 @@ class TypesPageTest {
 
     @KafkaEvent(byName = true)
     record CustomerRecord(String id, int points) {}
+
+    @SuppressWarnings("wirecord") // This test takes the place of a wire lock.
+    @KafkaEvent(versions = "1-2")
+    static class Roles {
+        @KafkaField(tag = 0, nullable = "none")
+        final List<String> tagged = new ArrayList<>(List.of("guest"));
+
+        @KafkaField(versions = "2+", nullable = "none")
+        final List<String> versioned = new ArrayList<>(List.of("guest"));
+
+        @KafkaField(tag = 1, nullable = "none")
+        List<String> notFinal = new ArrayList<>(List.of("guest"));
+
+        @KafkaField(tag = 2, nullable = "none")
+        final List<String> initiallyEmpty = new ArrayList<>();
+    }
 
     @KafkaEvent
     record Shipped(Long id, String source, int count, Instant at) {}
@@ -247,6 +266,23 @@ class TypesPageTest {
         assertEquals(
                 HEX.formatHex(bytes),
                 HEX.formatHex(TypesPageTest_CustomerCodec.INSTANCE.encodeWithVersion(customer, 1)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aFinalCollectionThatWasStoredEmptyGetsItsInitialElementsBack(int version) {
+        Roles empty = new Roles();
+        empty.tagged.clear();
+        empty.versioned.clear();
+        empty.notFinal.clear();
+        MessageCodec<Roles> codec = TypesPageTest_RolesCodec.INSTANCE;
+
+        Roles decoded = codec.decodeWithVersion(codec.encodeWithVersion(empty, version));
+
+        assertEquals(List.of("guest"), decoded.tagged);
+        assertEquals(List.of("guest"), decoded.versioned);
+        assertEquals(List.of(), decoded.notFinal);
+        assertEquals(List.of(), decoded.initiallyEmpty);
     }
 
     @Test
