@@ -40,7 +40,10 @@ public class CommonShapes {
             case "Fory" -> CommonShape::fory;
             default -> CommonShape::serde;
         };
-        Format.warmUp(Stream.of(CommonShape.values()).map(library).toList(), profile);
+        // Creating a format already runs its codec, so 0 must create no other.
+        if (profile > 0) {
+            Format.warmUp(Stream.of(CommonShape.values()).map(library).toList(), profile);
+        }
         format = library.apply(shape);
     }
 
