@@ -20,6 +20,7 @@ import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -153,6 +154,53 @@ class ByNameTest {
         assertEquals(defaults, new ByNameTest_NamedDefaultsBuilder().build());
         assertEquals(8, encode(NamedDefaults.class, defaults)[0], "the defaults are written");
         assertEquals(defaults, convert(NamedDefaults.class, defaults, NamedDefaults.class));
+    }
+
+    @KafkaEvent(byName = true)
+    record NamedPrimitives(
+            @KafkaField(defaultValue = "true") boolean flag,
+            @KafkaField(defaultValue = "1") byte tiny,
+            @KafkaField(defaultValue = "2") short small,
+            @KafkaField(defaultValue = "3") int count,
+            @KafkaField(defaultValue = "4") long total,
+            @KafkaField(defaultValue = "5.5") float factor,
+            @KafkaField(defaultValue = "6.5") double ratio) {}
+
+    /** The tag of {@code trades} is lower than the others, so a reader that lacks it finds no field in the expected order. */
+    @KafkaEvent(byName = true)
+    record NamedBoxes(
+            String trades,
+            Boolean flag,
+            Byte tiny,
+            Short small,
+            Integer count,
+            Long total,
+            Float factor,
+            Double ratio) {}
+
+    @Test
+    void aPrimitiveHasTheBytesOfItsBoxAndItsDefaultInPlaceOfNull() {
+        var values = new NamedPrimitives(false, (byte) -1, (short) -200, -300, -400, -0.5f, -0.25);
+        var defaults = new NamedPrimitives(true, (byte) 1, (short) 2, 3, 4, 5.5f, 6.5);
+        for (String unknown : new String[] {null, "x"}) {
+            var boxes = new NamedBoxes(unknown, false, (byte) -1, (short) -200, -300, -400L, -0.5f, -0.25);
+            var nulls = new NamedBoxes(unknown, null, null, null, null, null, null, null);
+
+            assertEquals(values, convert(NamedBoxes.class, boxes, NamedPrimitives.class));
+            assertEquals(defaults, convert(NamedBoxes.class, nulls, NamedPrimitives.class));
+            assertEquals(
+                    unknown == null,
+                    Arrays.equals(encode(NamedBoxes.class, boxes), encode(NamedPrimitives.class, values)));
+        }
+    }
+
+    @Test
+    void aPrimitiveThatIsStoredAsAnExplicitNullGetsItsDefault() {
+        // One field with the tag of count, and the marker of a null struct.
+        byte[] stored = HexFormat.of().parseHex("01" + "e2881d" + "01" + "00");
+
+        assertEquals(
+                3, REGISTRY.codec(NamedPrimitives.class).at(1).decode(stored).count());
     }
 
     @KafkaEvent(byName = true)
