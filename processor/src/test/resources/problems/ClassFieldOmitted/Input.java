@@ -57,6 +57,7 @@ class Input {
     static class Detected {
         public String id;
         String name;
+            // ^ note [ClassFieldOmitted] name of Detected is stored, but Jackson omits it because of @JsonAutoDetect. If it must not be stored, make it transient; otherwise write `@KafkaField` on it.
     }
 
     static class NoBean {

@@ -69,6 +69,11 @@ final class JsonAnnotations {
                         && method.getParameters().stream().allMatch(parameter -> has(parameter, "JsonProperty")));
     }
 
+    /** Returns whether an annotation with a boolean {@code value} is switched on. */
+    static boolean isEnabled(AnnotationMirror mirror) {
+        return !texts(mirror, "value").contains("false");
+    }
+
     static boolean isEnabledCreator(AnnotationMirror creator) {
         return !texts(creator, "mode").contains("DISABLED");
     }

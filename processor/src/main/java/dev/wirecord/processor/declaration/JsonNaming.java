@@ -91,12 +91,17 @@ final class JsonNaming {
     /** Returns the name of the member that Jackson detects as a getter by default. */
     static Optional<String> beanGetter(List<Element> members) {
         return ElementFilter.methodsIn(members).stream()
-                .filter(method -> method.getParameters().isEmpty()
-                        && method.getModifiers().contains(Modifier.PUBLIC))
-                .filter(method -> !method.getSimpleName().toString().startsWith("is") || returnsBoolean(method))
+                .filter(method -> isBeanGetter(method) && method.getModifiers().contains(Modifier.PUBLIC))
                 .map(method -> method.getSimpleName().toString())
-                .filter(GETTER.asMatchPredicate())
                 .findFirst();
+    }
+
+    /** Returns whether a method has the name and signature of a getter, whatever its modifiers are. */
+    static boolean isBeanGetter(ExecutableElement method) {
+        String name = method.getSimpleName().toString();
+        return method.getParameters().isEmpty()
+                && GETTER.matcher(name).matches()
+                && (!name.startsWith("is") || returnsBoolean(method));
     }
 
     private static boolean returnsBoolean(ExecutableElement getter) {

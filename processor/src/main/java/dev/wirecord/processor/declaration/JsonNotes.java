@@ -6,15 +6,16 @@ import dev.wirecord.processor.diagnostic.ClassProblem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports where the stored fields of a record or class differ from Jackson's properties. These are notes, because such classes have
@@ -35,32 +36,42 @@ final class JsonNotes {
         Collection<Property> properties = context.properties(type).values();
         // Without Jackson, or without any visible property, no mapper with Jackson's defaults writes the class.
         boolean hasJackson = context.hasType("com.fasterxml.jackson.annotation.JsonProperty");
+        JsonVisibility visibility = new JsonVisibility(context.bundles(), type);
         boolean isBean = hasJackson
-                && properties.stream().anyMatch(each -> isVisible(each) && each.omission() == null)
-                && context.bundles().addTo(ClassHierarchy.withSupertypes(type).toList()).stream()
-                        .noneMatch(each -> JsonAnnotations.has(each, "JsonAutoDetect"));
+                && !visibility.hasAutoDetect()
+                && properties.stream().anyMatch(each -> visibility.isVisibleByDefault(each) && each.omission() == null);
+        Optional<Property> value = visibility.valueAmong(properties);
         for (Property property : properties) {
+            // With @JsonValue, Jackson writes that property alone, whatever the annotations of the type are.
+            Optional<String> hider = value.isEmpty()
+                    ? visibility.hiderOf(property)
+                    : value.filter(each -> !each.equals(property)).map(each -> "@JsonValue on " + each.name());
+            JsonOmission omission = Optional.ofNullable(property.omission())
+                    .or(() -> hider.map(annotation -> new JsonOmission(annotation, /* isDirect= */ false)))
+                    .orElse(null);
+            boolean isVisible = visibility.isVisibleByDefault(property);
             if (!property.isStored()) {
-                checkTransient(property);
+                if (omission == null) {
+                    checkTransient(property, visibility);
+                }
             } else if (mayBeSecret(property)) {
-                checkOmitted(property, isBean);
+                checkOmitted(property, omission, isBean && !isVisible);
             }
-            boolean isInJson = hasJackson && isVisible(property) && property.omission() == null;
+            boolean isInJson = hasJackson && isVisible && omission == null;
             if (context.isByName() && isInJson && property.isStored() && holdsData(property)) {
                 StoredNameNotes.checkProperty(context, property);
             }
         }
     }
 
-    private void checkOmitted(Property property, boolean isBean) {
-        JsonOmission omission = property.omission();
+    private void checkOmitted(Property property, @Nullable JsonOmission omission, boolean lacksGetter) {
         if (omission != null && type.getKind() == ElementKind.RECORD) {
             report(property, ClassProblem.RECORD_COMPONENT_OMITTED, omission.annotation());
         } else if (omission != null && omission.isDirect()) {
             report(property, ClassProblem.CLASS_FIELD_IGNORED, omission.annotation());
         } else if (omission != null) {
             report(property, ClassProblem.CLASS_FIELD_OMITTED, "of " + omission.annotation());
-        } else if (isBean && !isVisible(property)) {
+        } else if (lacksGetter) {
             report(property, ClassProblem.CLASS_FIELD_OMITTED, "it has no public getter");
         }
     }
@@ -79,33 +90,16 @@ final class JsonNotes {
         return !ClassHierarchy.typeOf(property.field()).equals(SealedConversion.TAGGED_FIELDS);
     }
 
-    private void checkTransient(Property property) {
+    private void checkTransient(Property property, JsonVisibility visibility) {
         List<Element> members = property.members();
         boolean hasSetter = members.stream()
                 .anyMatch(member -> member instanceof ExecutableElement method
                         && method.getParameters().size() == 1);
-        boolean isProperty = isAnnotated(members)
+        boolean isProperty = visibility.isAnnotated(members)
                 || (hasSetter && JsonNaming.beanGetter(members).isPresent());
-        if (isProperty && property.omission() == null) {
+        if (isProperty) {
             report(property, ClassProblem.CLASS_PROPERTY_TRANSIENT, "");
         }
-    }
-
-    private boolean isVisible(Property property) {
-        return type.getKind() == ElementKind.RECORD
-                || property.field().getModifiers().contains(Modifier.PUBLIC)
-                || isAnnotated(property.members())
-                || JsonNaming.beanGetter(property.members()).isPresent();
-    }
-
-    private boolean isAnnotated(List<Element> members) {
-        List<Element> accessors = members.stream()
-                .filter(member -> member.getKind() != ElementKind.PARAMETER)
-                .toList();
-        return context.bundles().addTo(accessors).stream()
-                .flatMap(member -> member.getAnnotationMirrors().stream())
-                .map(JsonAnnotations::name)
-                .anyMatch(name -> name.matches("Json(Property|Getter|Serialize|View|Format|Unwrapped|Value|RawValue)"));
     }
 
     /** Reports the fields inside a field's value that an annotation on that field omits. */
@@ -115,7 +109,7 @@ final class JsonNotes {
                 .addTo(context.property(type, referrer).members())
                 .stream()
                 .<AnnotationMirror>flatMap(member -> member.getAnnotationMirrors().stream())
-                .filter(mirror -> JsonAnnotations.name(mirror).endsWith("Properties"))
+                .filter(mirror -> JsonAnnotations.name(mirror).matches(".*Properties|JsonSerialize"))
                 .toList();
         if (mirrors.isEmpty()) {
             return;
@@ -126,11 +120,13 @@ final class JsonNotes {
                 .filter(each -> each.getKind() == ElementKind.RECORD || ClassHierarchy.isConcrete(each))
                 .toList();
         for (TypeElement value : values) {
+            JsonVisibility visibility = new JsonVisibility(context.bundles(), value);
             for (Property property : context.properties(value).values()) {
                 mirrors.stream()
                         .filter(mirror -> property.isStored()
                                 && mayBeSecret(property)
-                                && JsonOmission.omitsProperty(mirror, property.jsonNames()))
+                                && (JsonOmission.omitsProperty(mirror, property.jsonNames())
+                                        || visibility.isHiddenBy(mirror, property)))
                         .limit(1)
                         .forEach(mirror -> context.report(
                                 SourceAnchor.at(referrer),

@@ -25,7 +25,7 @@ public record JsonOmission(String annotation, boolean isDirect) {
         Optional<JsonOmission> ignoredType = field.asType() instanceof DeclaredType declared
                 ? JsonAnnotations.all(bundles.addTo(List.of(declared.asElement())), "JsonIgnoreType")
                         .findFirst()
-                        .filter(JsonOmission::isEnabled)
+                        .filter(JsonAnnotations::isEnabled)
                         .map(mirror -> new JsonOmission("@JsonIgnoreType", false))
                 : Optional.empty();
         return of(bundles, owner, members, field.getSimpleName().toString(), jsonNames)
@@ -37,8 +37,9 @@ public record JsonOmission(String annotation, boolean isDirect) {
             JsonBundles bundles, ClassHierarchy owner, List<Element> members, String name, List<String> jsonNames) {
         Stream<JsonOmission> own = bundles.addTo(members).stream()
                 .flatMap(member -> member.getAnnotationMirrors().stream()
-                        .filter(JsonOmission::omitsMember)
-                        .map(mirror -> of(member, mirror, owner.declares(member))));
+                        .filter(mirror -> excludesMember(mirror)
+                                || JsonAnnotations.name(mirror).equals("JsonBackReference"))
+                        .map(mirror -> of(member, mirror, excludesMember(mirror) && owner.declares(member))));
         Stream<JsonOmission> listed = bundles
                 .addTo(ClassHierarchy.withSupertypes(owner.type()).toList())
                 .stream()
@@ -55,16 +56,13 @@ public record JsonOmission(String annotation, boolean isDirect) {
                 : new JsonOmission(annotation, isDirect);
     }
 
-    private static boolean omitsMember(AnnotationMirror mirror) {
+    /** Returns whether an annotation exists to keep its member out of JSON. */
+    private static boolean excludesMember(AnnotationMirror mirror) {
         return switch (JsonAnnotations.name(mirror)) {
-            case "JsonIgnore", "JsonbTransient" -> isEnabled(mirror);
+            case "JsonIgnore", "JsonbTransient" -> JsonAnnotations.isEnabled(mirror);
             case "JsonProperty" -> JsonAnnotations.texts(mirror, "access").contains("WRITE_ONLY");
             default -> false;
         };
-    }
-
-    private static boolean isEnabled(AnnotationMirror mirror) {
-        return !JsonAnnotations.texts(mirror, "value").contains("false");
     }
 
     /** Returns whether an annotation with a list of properties omits the one that has these names. */

@@ -60,7 +60,7 @@ final class StoredNameNotes {
                 .toList();
         boolean hasValue = ClassHierarchy.withSupertypes(type)
                 .flatMap(each -> JsonAnnotations.all(context.bundles().addTo(each.getEnclosedElements()), "JsonValue"))
-                .anyMatch(mirror -> !JsonAnnotations.texts(mirror, "value").contains("false"));
+                .anyMatch(JsonAnnotations::isEnabled);
         if (hasValue && !unnamed.isEmpty()) {
             context.report(SourceAnchor.at(type), TypeProblem.BY_NAME_JSON_VALUE, type.getSimpleName(), "@JsonValue");
             return;
