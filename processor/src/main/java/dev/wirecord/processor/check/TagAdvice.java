@@ -4,6 +4,7 @@ import dev.wirecord.processor.declaration.FieldDeclaration;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Ranges;
 import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.processor.model.ClassAccess;
 import dev.wirecord.schema.Versions;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,25 @@ final class TagAdvice {
                 : "If a tagged component was deleted, restore it unchanged in a nested record: "
                         + "`@KafkaRetired record Retired(@KafkaField(tag = " + tag + ") ...) {}`";
         return "To match an existing protocol, declare the fields of the lower tags too. " + deleted;
+    }
+
+    /** Explains what to write instead of {@code versions = "none"} on a tagged field, without storing its value. */
+    static String omitValue(FieldDeclaration field, StructDeclaration struct, MessageDeclaration message) {
+        if (struct.element() == null || message.isImported()) {
+            return "Remove the field. " + UNDO_IF_RELEASED;
+        }
+        if (struct.retired().contains(field)) {
+            return "A retired field is never written, so give it the versions that it had before it was retired";
+        }
+        String remove = "To keep its value out of the bytes, "
+                + (struct.access() instanceof ClassAccess
+                        ? "remove its @KafkaField and make it transient"
+                        : "remove the component");
+        return message.isByName()
+                ? remove
+                : remove + ". If the field is already released, also declare it as it was released in a nested record: "
+                        + "`@KafkaRetired record Retired(@KafkaField(tag = "
+                        + field.tag().value() + ") ...) {}`";
     }
 
     /** Explains how to tag a field of a message without flexible versions. */
