@@ -25,8 +25,10 @@ final class KeyHash {
     static final String CHANGED = "it is a keyBy key whose hash codes have changed, so its state would not be found."
             + " Declare a hashCode() that returns the old values. A record's implicit one starts at 0, and computes"
             + " 31 * result + hash for each component; Objects.hash starts at 1, and so differs. The hash code of an"
-            + " enum or array differs in each JVM: use an OpenEnum of an enum without codes, which is stored by"
-            + " name, or a List, and convert the state with the State Processor API";
+            + " enum or array differs in each JVM, so no hashCode() can return the old values of a key that includes one,"
+            + " and its state is lost. Replace the enum with an OpenEnum of an enum without codes, which is stored by"
+            + " name, and the array with a List. Then give each operator that has this key a new uid, and restore with"
+            + " --allowNonRestoredState, which keeps the state of the other operators";
 
     /** The remedies for a key that has learned a code. */
     static final String LEARNED_REMEDY = "Declare a hashCode() that returns the old values, in which the hash of an"

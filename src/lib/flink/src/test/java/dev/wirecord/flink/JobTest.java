@@ -1,5 +1,6 @@
 package dev.wirecord.flink;
 
+import static dev.wirecord.flink.Clusters.TIMEOUT_SECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,7 +12,6 @@ import dev.wirecord.serde.WirecordSerializer;
 import dev.wirecord.support.Page;
 import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,13 +24,8 @@ import java.util.Set;
 import org.apache.flink.api.common.JobID;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.GlobalConfiguration;
-import org.apache.flink.core.execution.SavepointFormatType;
-import org.apache.flink.runtime.jobgraph.JobGraph;
 import org.apache.flink.runtime.jobgraph.SavepointRestoreSettings;
 import org.apache.flink.runtime.minicluster.MiniCluster;
-import org.apache.flink.runtime.minicluster.MiniClusterConfiguration;
-import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
-import org.apache.flink.util.TemporaryClassLoaderContext;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -51,7 +46,6 @@ class JobTest {
     private static final Page PAGE = Page.read("reference/flink.md");
     private static final int PARALLELISM = 2;
     private static final int CUSTOMERS = 10;
-    private static final int TIMEOUT_SECONDS = 90;
     private static final TaggedFields UNKNOWN = TaggedFields.of(TaggedField.of(7, (byte) 1));
     private static final TopicPartition TOTALS = new TopicPartition("totals", 0);
 
@@ -130,8 +124,9 @@ class JobTest {
                         name, @KafkaField(versions = "1+") String region) {
                             public Customer(String name) { this(name, ""); }
                         """));
+        // Two TaskManagers, so that values also cross the network stack.
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers));
-                MiniCluster cluster = new MiniCluster(clusterConfig())) {
+                MiniCluster cluster = Clusters.create(directory, PARALLELISM)) {
             var created = admin.createTopics(
                     List.of(new NewTopic("orders", PARALLELISM, (short) 1), new NewTopic("totals", 1, (short) 1)));
             cluster.start();
@@ -147,7 +142,8 @@ class JobTest {
             JobID job = submit(cluster, first, SavepointRestoreSettings.none());
             awaitOutput(cluster, job, CUSTOMERS);
             assertEquals(List.of(), readCommitted(0));
-            SavepointRestoreSettings savepoint = SavepointRestoreSettings.forPath(stop(cluster, job));
+            SavepointRestoreSettings savepoint =
+                    SavepointRestoreSettings.forPath(Clusters.stop(cluster, job, directory));
 
             orders.clear();
             for (int i = 0; i < CUSTOMERS; i++) {
@@ -163,7 +159,7 @@ class JobTest {
             cluster.requestJobResult(job).get(TIMEOUT_SECONDS, SECONDS);
             job = submit(cluster, next, savepoint);
             awaitOutput(cluster, job, 3 * CUSTOMERS);
-            stop(cluster, job);
+            Clusters.stop(cluster, job, directory);
 
             List<ConsumerRecord<byte[], byte[]>> committed = readCommitted(2 * CUSTOMERS);
             WirecordDeserializer<Object> values = WirecordDeserializer.of(next.type("Order"));
@@ -195,53 +191,16 @@ class JobTest {
         return Generation.compile(directory.resolve(name), order, customer, job);
     }
 
-    private MiniClusterConfiguration clusterConfig() {
-        Configuration config = Configuration.fromMap(Map.of(
-                "jobmanager.bind-host", "127.0.0.1",
-                "taskmanager.bind-host", "127.0.0.1",
-                "rest.bind-address", "127.0.0.1",
-                "io.tmp.dirs", directory.toString()));
-        return new MiniClusterConfiguration.Builder()
-                .setConfiguration(config)
-                .withRandomPorts()
-                // Two TaskManagers, so that values also cross the network stack.
-                .setNumTaskManagers(PARALLELISM)
-                .setNumSlotsPerTaskManager(1)
-                .build();
-    }
-
     private JobID submit(MiniCluster cluster, Generation generation, SavepointRestoreSettings savepoint)
             throws Exception {
-        // Flink registers a configured factory once for each class, so every job gets a class loader, as on a cluster.
-        try (var loader = new URLClassLoader(generation.loader().getURLs())) {
-            Files.writeString(
-                    directory.resolve("config.yaml"), PAGE.blocks("yaml").get(0));
-            Configuration config = GlobalConfiguration.loadConfiguration(directory.toString());
-            config.setString("parallelism.default", Integer.toString(PARALLELISM));
-            config.setString("restart-strategy.type", "none");
-            // Only savepoints commit, so that the test decides when.
-            config.setString("execution.checkpointing.interval", "1 h");
-            config.setString("execution.checkpointing.min-pause", "1 h");
-            JobGraph graph;
-            TemporaryClassLoaderContext context = TemporaryClassLoaderContext.of(loader);
-            try (context) {
-                StreamExecutionEnvironment env = new StreamExecutionEnvironment(config, loader);
-                loader.loadClass("com.example.Job")
-                        .getMethod("define", StreamExecutionEnvironment.class, String.class)
-                        .invoke(null, env, bootstrapServers);
-                graph = env.getStreamGraph().getJobGraph(loader, null);
-            }
-            // The tasks load the records from here, with Flink's own user code class loader.
-            graph.setClasspaths(List.of(loader.getURLs()));
-            graph.setSavepointRestoreSettings(savepoint);
-            return cluster.submitJob(graph).get(TIMEOUT_SECONDS, SECONDS).getJobID();
-        }
-    }
-
-    private String stop(MiniCluster cluster, JobID job) throws Exception {
-        String target = directory.resolve("savepoints").toUri().toString();
-        return cluster.stopWithSavepoint(job, target, false, SavepointFormatType.CANONICAL)
-                .get(TIMEOUT_SECONDS, SECONDS);
+        Files.writeString(directory.resolve("config.yaml"), PAGE.blocks("yaml").get(0));
+        Configuration config = GlobalConfiguration.loadConfiguration(directory.toString());
+        config.setString("parallelism.default", Integer.toString(PARALLELISM));
+        config.setString("restart-strategy.type", "none");
+        // Only savepoints commit, so that the test decides when.
+        config.setString("execution.checkpointing.interval", "1 h");
+        config.setString("execution.checkpointing.min-pause", "1 h");
+        return Clusters.submit(cluster, generation, config, bootstrapServers, savepoint);
     }
 
     /** Writes the orders to both partitions in turn, each after a tombstone. */
