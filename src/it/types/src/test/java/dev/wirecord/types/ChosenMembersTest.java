@@ -16,8 +16,15 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Codecs and builders use the members of a class or adapter that the processor has chosen. Every other overload throws. */
-// The classes have the overloads and hidden fields that these checks advise against.
-@SuppressWarnings({"wirecord", "HidingField", "InconsistentOverloads", "NonApiType", "UnusedVariable"})
+// These checks advise against the overloads and hidden fields that are tested here.
+@SuppressWarnings({
+    "wirecord",
+    "DoNotCallSuggester",
+    "HidingField",
+    "InconsistentOverloads",
+    "NonApiType",
+    "UnusedVariable"
+})
 class ChosenMembersTest {
 
     /** The processor recognizes Jackson's annotations by their simple names. */
