@@ -55,7 +55,16 @@ final class BaseCheck {
             }
         }
         for (int version = common.lowest(); version <= common.highest(); version++) {
-            compare(before.fields(), now.fields(), new Place(now.record(), version, common, false, true));
+            compare(
+                    before.fields(),
+                    now.fields(),
+                    new Place(
+                            now.record(),
+                            version,
+                            common,
+                            false,
+                            true,
+                            before.flexible().contains(version)));
         }
         return differences;
     }
@@ -66,8 +75,10 @@ final class BaseCheck {
      * @param versions all compared versions in which it exists
      * @param isOmittable whether its default can be read in place of a value
      * @param isLive whether no field that contains it is now removed or retired
+     * @param isFlexible whether its fields can have compact lengths
      */
-    private record Place(String path, int version, Versions versions, boolean isOmittable, boolean isLive) {
+    private record Place(
+            String path, int version, Versions versions, boolean isOmittable, boolean isLive, boolean isFlexible) {
         String pathOf(LockedField field) {
             return path + "." + field.name();
         }
@@ -107,8 +118,11 @@ final class BaseCheck {
         boolean usesDefault = place.isOmittable()
                 || field.facts().retired()
                 || !field.positional().contains(place.versions());
+        // A string has the bytes of long text only if its length is compact.
+        boolean hasSameType = field.type().equals(other.type())
+                || (field.hasTypeOf(other) && place.isFlexible() && isCompact(field, version));
         boolean isSame = !field.isReusedBy(other)
-                && field.hasTypeOf(other)
+                && hasSameType
                 && field.nullable().contains(version) == other.nullable().contains(version)
                 && isCompact(field, version) == isCompact(other, version)
                 && (!usesDefault || field.defaultText().equals(other.defaultText()))
@@ -138,7 +152,8 @@ final class BaseCheck {
                         version,
                         place.versions().intersect(field.versions()),
                         usesDefault && !field.isEmptyByDefault(),
-                        place.isLive() && other.isLive()));
+                        place.isLive() && other.isLive(),
+                        isCompact(field, version)));
     }
 
     /** Reports another name in a field's place if the struct still has that field, so that it was not renamed. */

@@ -118,7 +118,7 @@ final class WaivedEdits {
         JavaFacts facts = field.facts().withConversionOf(other.facts());
         return new LockedField(
                 isRenumbered ? other.name() : field.name(),
-                hasOtherType ? other.type() : field.type(),
+                other.type(),
                 other.versions(),
                 other.tag(),
                 other.tagged(),

@@ -73,6 +73,29 @@ class OverridesTest extends CopyFixture {
         }
     }
 
+    /** Kafka's protocol guide gives a string an int16 length and bytes an int32 length, but both the same compact length. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            none | Order(%s String a) {} | Order.A
+            2+ | Order(%s String a) {} | Order.A
+            none | Order(%s List<String> a) {} | Order.A
+            none | Order(Line line) { record Line(%s String a) {} } | Order.Line.A
+            2+ | Order(FROM2 Line line) { @KafkaStruct(versions = "1", common = true) record Line(%s String a) {} } | Order.Line.A
+            1+ | Order(%s String a) {} | ''
+            1+ | Order(Line line) { record Line(%s List<String> a) {} } | ''
+            """)
+    void longTextInARegeneratedLockNeedsAnOverrideUnlessAllLengthsAreCompact(
+            String flexible, String record, String names) throws IOException {
+        String message = "@KafkaMessage(type = MessageType.DATA, versions = \"1-2\", flexible = \"" + flexible
+                + "\") record " + record;
+        release(source(message.replace("%s", "")));
+        Files.delete(lock());
+        JavaFileObject edited = source(message.replace("%s", "@KafkaField(adapter = LongText.class)"));
+        build(edited);
+
+        assertNeeds(names, edited);
+    }
+
     @Test
     @Tag("core")
     void movedFieldsFailOnlyInStrictModeWithOverrides() throws IOException {
