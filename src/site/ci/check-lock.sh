@@ -126,7 +126,8 @@ may_have_caused() {
         [ -n "$(git diff-tree -r --name-only -G TaggedFields "$base" HEAD -- ':/*.java' ':/*.kt')" ]
 }
 
-# Prints the notes in the receipts, with tabs between the columns: file from the repository's root, line, record, topic, text.
+# Prints the notes in the receipts, with tabs between the columns: file from the repository's root, line, record, topic,
+# text, and whether the file is the "source" or only the "lock".
 read_notes() {
     tab=$(printf '\t')
     for lock in $locks; do
@@ -136,25 +137,31 @@ read_notes() {
             file=$(git ls-files --full-name -- ":(literal)$(dirname "./$lock")/$source" 2>/dev/null) || :
             # Notes about one constant have a topic. Others are the same only if their record and text are.
             [ "$topic" != - ] || topic="$record $text"
+            place=source
             if [ "$line" = - ] || [ -z "$file" ]; then
                 # The record is generated, or comes from another module.
-                file=$prefix$lock line=1 text="${text%%] *}] $record: ${text#*] }"
+                place=lock file=$prefix$lock line=1 text="${text%%] *}] $record: ${text#*] }"
             fi
             if [ "$age" = new ] || may_have_caused "$file"; then
-                printf '%s\t%s\t%s\t%s\t%s\n' "$file" "$line" "$record" "$topic" "$text"
+                printf '%s\t%s\t%s\t%s\t%s\t%s\n' "$file" "$line" "$record" "$topic" "$text" "$place"
             fi
         done <"$lock.base.checked"
     done
 }
 
-# Keeps the first note of each topic, and adds the other records to it. Prints file, line and text.
+# Keeps one note of each topic, the first that has a source line, and adds the other records to it. Prints file, line and text.
 merge_notes() {
     LC_ALL=C awk -F'\t' '
-        !($4 in number) { number[$4] = ++count; note[count] = $1 FS $2 FS $5; named[$4, $3] = 1 }
-        !(($4, $3) in named) { named[$4, $3] = 1; others[number[$4]] = others[number[$4]] ", " $3 }
+        !($4 in number) { number[$4] = ++count }
+        { i = number[$4] }
+        !(i in note) || (place[i] == "lock" && $6 == "source") { note[i] = $1 FS $2 FS $5; shown[i] = $3; place[i] = $6 }
+        !((i, $3) in named) { named[i, $3] = 1; record[i, ++records[i]] = $3 }
         END {
-            for (i = 1; i <= count; i++)
-                print note[i] (others[i] == "" ? "" : " The same applies to " substr(others[i], 3) ".")
+            for (i = 1; i <= count; i++) {
+                others = ""
+                for (j = 1; j <= records[i]; j++) if (record[i, j] != shown[i]) others = others ", " record[i, j]
+                print note[i] (others == "" ? "" : " The same applies to " substr(others, 3) ".")
+            }
         }'
 }
 

@@ -53,7 +53,7 @@ class LockScriptNotesTest extends LockScriptFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "-base", "-strict", "-overrides", "-rules-2"})
+    @ValueSource(strings = {"", "-base", "-strict", "-overrides", "-rules-2", "-notes"})
     void aReleasedScriptPassesAChangeWithNotesAndLeavesNoReceipt(String name) throws Exception {
         replaceEmailByPhone();
         assertPasses("git update-ref refs/remotes/origin/main HEAD~1");
@@ -61,8 +61,9 @@ class LockScriptNotesTest extends LockScriptFixture {
         Result result = run("BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock" + name + ".sh"));
 
         assertEquals(0, result.status(), result.output());
-        // Only the first script compiles against the base itself, and so has always shown the notes.
-        assertEquals(name.isEmpty(), result.output().contains("[LockRenamed]"), result.output());
+        // The first script compiles against the base itself, and so has always shown the notes.
+        assertEquals(
+                name.isEmpty() || name.equals("-notes"), result.output().contains("[LockRenamed]"), result.output());
         assertFalse(Files.exists(project.resolve("wire.lock.base.checked")));
     }
 
@@ -168,6 +169,25 @@ class LockScriptNotesTest extends LockScriptFixture {
                         "shop/a/wire.lock:1: [LockRenamed] Outside: Field X is now Y.",
                         "shop/a/wire.lock:1: [LockRenamed] lib.L: Field X is now Y."),
                 notes(PREPARED_BUILD + "cd shop\n"));
+    }
+
+    @Test
+    void aNoteOfTwoModulesHasItsSourceLineAlthoughTheModuleWithoutTheSourceSortsFirst() throws Exception {
+        commit("mkdir billing common && touch common/Address.java");
+        prepare("billing/wire.lock", """
+                new\t-\t-\tcommon.Address\t-\t[LockTagDropped] region is new.
+                new\t-\t-\tlib.Line\tLockNameNew Status.PAID\t[LockNameNew] PAID is new in state.
+                """);
+        prepare("common/wire.lock", """
+                new\tAddress.java\t2\tcommon.Address\t-\t[LockTagDropped] region is new.
+                new\tAddress.java\t3\tcommon.Address\tLockNameNew Status.PAID\t[LockNameNew] PAID is new in status.
+                """);
+
+        assertEquals(
+                List.of(
+                        "common/Address.java:2: [LockTagDropped] region is new.",
+                        "common/Address.java:3: [LockNameNew] PAID is new in status. The same applies to lib.Line."),
+                notes(PREPARED_BUILD));
     }
 
     /** The escapes are those that {@code ActionCommand} in GitHub's runner decodes. */
