@@ -149,6 +149,20 @@ read_notes() {
     done
 }
 
+# Prints a note in the same columns for each deleted lock, whose override check_deleted_locks has found.
+deleted_lock_notes() {
+    for lock in $(deleted_locks); do
+        printf '%s\t1\t-\toverride %s\t%s %s %s\tlock\n' "$lock" "$lock" '[LockBaseUnlocked] This lock was deleted.' \
+            'If its messages were deleted too, their values can no longer be read. If they still exist,' \
+            'CI has not compared their layouts with the old ones. An override accepts this.'
+    done
+}
+
+# Puts what the overrides of all modules accept before the other notes, because those edits can lose stored data.
+overrides_first() {
+    LC_ALL=C awk -F'\t' '$4 ~ /^override / { print; next } { rest = rest $0 "\n" } END { printf "%s", rest }'
+}
+
 # Keeps one note of each topic, the first that has a source line, and adds the other records to it. Prints file, line and text.
 merge_notes() {
     LC_ALL=C awk -F'\t' '
@@ -190,7 +204,7 @@ print_summary() {
 }
 
 print_notes() {
-    notes=$(read_notes | merge_notes)
+    notes=$({ deleted_lock_notes; read_notes; } | overrides_first | merge_notes)
     [ -n "$notes" ] || return 0
     title='Review these notes of the wire lock'
     echo "$title:"

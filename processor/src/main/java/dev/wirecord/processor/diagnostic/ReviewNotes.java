@@ -25,6 +25,9 @@ public final class ReviewNotes {
     /** Stands for an empty column, because the shell's {@code read} skips adjacent tabs. */
     private static final String NONE = "-";
 
+    /** Starts the topic of a difference that an override accepts. The script lists those notes first. */
+    private static final String OVERRIDE_TOPIC = "override ";
+
     private final Path lock;
     private final Diagnostics build;
     private final ProcessingEnvironment environment;
@@ -55,7 +58,28 @@ public final class ReviewNotes {
             failure.reportInternalError(anchor, e);
             failure.found().forEach(one -> addLine(one, NONE, one.text()));
         }
+        return text();
+    }
+
+    /** Returns the lines so far. */
+    public String text() {
         return String.join("", lines);
+    }
+
+    /**
+     * Adds a difference that an override accepts.
+     *
+     * @param name the name in the override
+     * @param declaration the message that has the difference, or empty if it was deleted
+     */
+    public void addOverridden(
+            ProblemType problem, String name, Optional<SourceAnchor> declaration, String consequence) {
+        addLine(
+                "new",
+                declaration.flatMap(this::findSource),
+                declaration.map(SourceAnchor::typeName).orElse(name),
+                OVERRIDE_TOPIC + name + " " + consequence,
+                "[" + problem.id() + "] " + consequence + " An override accepts this.");
     }
 
     /** Adds a finding; {@code constant} is the enum constant or sealed case that it is about, or empty. */
@@ -80,15 +104,18 @@ public final class ReviewNotes {
     }
 
     private void addLine(Diagnostics.Found one, String topic, String text) {
-        SourceAnchor anchor = one.anchor();
-        Optional<SourceLine> source = findSource(anchor);
+        // The build prints a note for an edit that the lock does not record, however old the edit is.
+        String age = build.found().contains(one) ? "undated" : "new";
+        addLine(age, findSource(one.anchor()), one.anchor().typeName(), topic, text);
+    }
+
+    private void addLine(String age, Optional<SourceLine> source, String record, String topic, String text) {
         lines.add(Stream.of(
-                        // The build prints a note for an edit that the lock does not record, however old the edit is.
-                        build.found().contains(one) ? "undated" : "new",
+                        age,
                         source.map(line -> line.file().toString().replace(File.separatorChar, '/'))
                                 .orElse(NONE),
                         source.map(line -> Long.toString(line.number())).orElse(NONE),
-                        anchor.typeName(),
+                        record,
                         topic,
                         text)
                 .map(column -> column.replaceAll("\\p{Cc}", " "))

@@ -21,6 +21,8 @@ final class BaseCheck {
     private static final int RENUMBERING_RULES = 2;
 
     private static final String LOST = "has lost it";
+    private static final String OTHER_LAYOUT =
+            "Values that were written with one layout can be misread or rejected by programs that have the other.";
 
     private final String lock;
     private final LockedMessage before;
@@ -105,9 +107,7 @@ final class BaseCheck {
                         .filter(each ->
                                 each.tag() == field.tag() && each.tagged().contains(place.version()))
                         .findFirst()
-                        .ifPresentOrElse(
-                                other -> compare(field, other, later, place),
-                                () -> report(place, field, "the field " + field.name(), LOST));
+                        .ifPresentOrElse(other -> compare(field, other, later, place), () -> reportLost(place, field));
             }
         }
     }
@@ -142,8 +142,12 @@ final class BaseCheck {
             }
         }
         lostConstant(field.meaning(), other.meaning())
-                .ifPresent(constant -> add(
-                        path, LockProblem.LOCK_BASE_CHANGED, path, "the constant or case " + constant, LOST, "", lock));
+                .ifPresent(constant -> addChanged(
+                        path,
+                        path,
+                        "the constant or case " + constant,
+                        LOST,
+                        "Values that have it can be rejected, or read as unknown or as another constant or case."));
         compare(
                 field.fields(),
                 other.fields(),
@@ -174,6 +178,8 @@ final class BaseCheck {
                         place.pathOf(field),
                         LockProblem.LOCK_BASE_CHANGED,
                         List.of(place.path(), quoted(field), both, advice, lock),
+                        describe(place.path(), quoted(field), both) + " Stored values of " + field.name()
+                                + " are no longer read as that field.",
                         RENUMBERING_RULES));
             }
         }
@@ -182,14 +188,21 @@ final class BaseCheck {
     /** Checks a field whose layout is the same, but whose stored values may no longer be read as they were. */
     private void checkLoss(LockedField field, LockedField other, String path) {
         if (field.isLive() && other.facts().has(Trait.REMOVED)) {
-            add(path, LockProblem.LOCK_BASE_REMOVED, path, ManualSection.SECOND_FIELD_BY_NAME.see());
+            differences.add(new BaseDifference(
+                    path,
+                    LockProblem.LOCK_BASE_REMOVED,
+                    List.of(path, ManualSection.SECOND_FIELD_BY_NAME.see()),
+                    path + " was removed. Its stored values are no longer read, even if another field replaces it,"
+                            + " and released programs find it missing in new values."));
         } else if (other.isLive() && !field.facts().convertsLike(other.facts().inFormat(before.format()))) {
-            add(
+            String earlier = LockText.line(field, /* hasFacts= */ true);
+            String later = LockText.line(other, /* hasFacts= */ true);
+            differences.add(new BaseDifference(
                     path,
                     LockProblem.LOCK_BASE_JAVA_TYPE,
-                    path,
-                    LockText.line(field, /* hasFacts= */ true),
-                    LockText.line(other, /* hasFacts= */ true));
+                    List.of(path, earlier, later),
+                    path + " was \"" + earlier + "\", and is now \"" + later + "\". With another adapter, collection"
+                            + " or precision, stored values can be read as other values, or rejected."));
         }
     }
 
@@ -231,7 +244,16 @@ final class BaseCheck {
     }
 
     private void report(String path, String earlier, String later) {
-        add(path, LockProblem.LOCK_BASE_CHANGED, path, earlier, "has " + later, "", lock);
+        addChanged(path, path, earlier, "has " + later, OTHER_LAYOUT);
+    }
+
+    private void reportLost(Place place, LockedField field) {
+        addChanged(
+                place.pathOf(field),
+                place.path(),
+                "the field " + field.name(),
+                LOST,
+                "Its stored values are no longer read, and a later field that takes its tag would read them.");
     }
 
     /** Reports a changed field by its Java types if they differ, and otherwise by its lines in the two locks. */
@@ -250,10 +272,19 @@ final class BaseCheck {
     }
 
     private void report(Place place, LockedField field, String earlier, String later) {
-        add(place.pathOf(field), LockProblem.LOCK_BASE_CHANGED, place.path(), earlier, later, "", lock);
+        addChanged(place.pathOf(field), place.path(), earlier, later, OTHER_LAYOUT);
     }
 
-    private void add(String name, LockProblem problem, Object... facts) {
-        differences.add(new BaseDifference(name, problem, List.of(facts)));
+    /** Adds a difference of the struct or field at {@code path}, whose override has the given name. */
+    private void addChanged(String name, String path, String earlier, String later, String consequence) {
+        differences.add(new BaseDifference(
+                name,
+                LockProblem.LOCK_BASE_CHANGED,
+                List.of(path, earlier, later, "", lock),
+                describe(path, earlier, later) + " " + consequence));
+    }
+
+    private static String describe(String path, String earlier, String later) {
+        return "The base has " + earlier + " in " + path + ", but the new lock " + later + ".";
     }
 }

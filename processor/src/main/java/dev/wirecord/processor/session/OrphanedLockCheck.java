@@ -65,7 +65,7 @@ public final class OrphanedLockCheck {
                 return type == null ? options.isReadOnly() : compiled.has(type);
             });
             if (options.isStrict()) {
-                lock.writeReceipt();
+                lock.writeReceipt(environment);
             }
         }
         return diagnostics;

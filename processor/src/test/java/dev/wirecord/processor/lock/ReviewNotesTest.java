@@ -29,6 +29,10 @@ class ReviewNotesTest extends LockFixture {
             assertEquals(6, columns.length, line);
             return new Note(columns[0], columns[1], columns[2], columns[3], columns[4], columns[5]);
         }
+
+        boolean isOverridden() {
+            return topic.startsWith("override ");
+        }
     }
 
     private Path source() {
@@ -191,21 +195,92 @@ class ReviewNotesTest extends LockFixture {
             NAMED Order(String gone, int a) {} | NAMED Order(Integer a) {} | Order.Gone | LockMeaning a
             EVENT Order(String a) {} | NAMED Order(String a) {} | Order | ''
             """)
-    void anOverrideSilencesOnlyTheDifferenceThatItWaives(String released, String edited, String names, String expected)
+    void anOverrideReplacesOnlyTheNoteThatItWaives(String released, String edited, String names, String expected)
             throws IOException {
         release(released);
         regenerate(edited);
 
+        List<Note> notes = review(names.replace("Order", "shop.Order").split(" ", -1));
+
         assertEquals(
-                expected, summary(review(names.replace("Order", "shop.Order").split(" ", -1))));
+                expected, summary(notes.stream().dropWhile(Note::isOverridden).toList()));
     }
 
     @Test
-    void anOverrideSilencesTheNoteAboutItsRemovedField() throws IOException {
-        release("NAMED Order(String gone, int a) {}");
-        assertTrue(build("NAMED Order(Integer a) {}").contains("[LockFieldRemoved]"));
+    @Tag("core")
+    void aFieldThatMovedIntoANestedRecordIsListedOnceAndBeforeOtherNotes() throws IOException {
+        release("NAMED Order(String phone, int a, TaggedFields unknown) {}");
+        assertTrue(build(
+                        "NAMED Order(Contact contact, Integer a, TaggedFields unknown) {} record Contact(String phone) {}")
+                .contains("[LockFieldRemoved]"));
 
-        assertEquals("LockMeaning a", summary(review("shop.Order.Gone")));
+        List<Note> notes = review("shop.Order.Phone");
+
+        assertEquals("LockBaseRemoved shop.Order.Phone, LockMeaning a", summary(notes));
+        assertEquals(
+                "[LockBaseRemoved] shop.Order.Phone was removed. Its stored values are no longer read, even if another"
+                        + " field replaces it, and released programs find it missing in new values. An override accepts this.",
+                notes.get(0).text);
+        assertEquals(
+                List.of("new", "src/Order.java", "2"), List.of(notes.get(0).age, notes.get(0).file, notes.get(0).line));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            EVENT Order(int a) {} | EVENT Order(long a) {} | Order.A | has `int a` in shop.Order, but the new lock has `long a`. | misread or rejected
+            EVENT Order(int a, int b) {} | EVENT Order(int b) {} | Order | has untagged [A, B] in shop.Order, but the new lock has untagged [B]. | misread or rejected
+            EVENT Order(int a) {} | NAMED Order(int a) {} | Order | but the new lock has event-by-name | misread or rejected
+            EVENT Order(TAG0 int a) {} | EVENT Order() {} | Order.A | has the field A in shop.Order, but the new lock has lost it. | no longer read
+            EVENT Order(S s) {} enum S { A, B } | EVENT Order(S s) {} enum S { A } | Order.S | has the constant or case B in shop.Order.S, but | can be rejected
+            EVENT Order(TAG0 int a) {} | EVENT Order(TAG0 int b, TAG1 int a) {} | Order.A | reads its old values as "B int32 | A are no longer read as that field
+            EVENT Order(List<String> a) {} | EVENT Order(Set<String> a) {} | Order.A | and is now "A []string 1+ nullable 1+ set | can be read as other values
+            VERSIONS1-2 Order(int a) {} | VERSIONS2 Order(int a) {} | Order | had versions 1-2, and now has 2. | a dropped version are rejected
+            """)
+    void eachOverriddenDifferenceIsListedWithItsConsequence(
+            String released, String edited, String name, String difference, String consequence) throws IOException {
+        release(released);
+        regenerate(edited);
+
+        List<String> texts = review("shop." + name).stream()
+                .filter(Note::isOverridden)
+                .map(Note::text)
+                .toList();
+
+        assertEquals(1, texts.size(), texts.toString());
+        String text = texts.get(0);
+        assertTrue(text.contains(difference) && text.contains(consequence), text);
+        assertFalse(text.contains("revert") || text.contains("merge"), text);
+    }
+
+    @Test
+    void overriddenLongTextIsNotListedAsRejectedToo() throws IOException {
+        String message = "@KafkaMessage(type = MessageType.DATA, versions = \"0\") record Order(%s String a) {}";
+        release(message.formatted(""));
+        regenerate(message.formatted("@KafkaField(adapter = LongText.class)"));
+
+        assertEquals("LockBaseChanged The, LockMeaning a", summary(review("shop.Order.A")));
+    }
+
+    @Test
+    void anOverrideThatAcceptsNothingIsNotListed() throws IOException {
+        release("EVENT Order(int a) {}");
+
+        assertEquals(List.of(), review("shop.Order", "shop.Order.A"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EVENT Refund(int a) {}", "class Util {}"})
+    void aDeletedMessageIsListedUnderItsOwnNameAndWithoutASourceLine(String rest) throws IOException {
+        release("EVENT Order(int a) {} " + rest);
+        Files.writeString(lock(), "");
+        build(rest);
+
+        List<Note> notes = review("shop.Order");
+
+        assertEquals(1, notes.size(), notes.toString());
+        Note note = notes.get(0);
+        assertEquals(List.of("-", "-", "shop.Order"), List.of(note.file, note.line, note.record));
+        assertTrue(note.isOverridden() && note.text.contains("its values can no longer be read"), note.text);
     }
 
     @Test

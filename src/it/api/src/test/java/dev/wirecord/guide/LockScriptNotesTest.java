@@ -190,6 +190,46 @@ class LockScriptNotesTest extends LockScriptFixture {
                 notes(PREPARED_BUILD));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"src/site/ci/check-lock.sh", "src/it/api/released/check-lock-notes.sh"})
+    void listsAnOverriddenFieldAndADeletedMessage(String script) throws Exception {
+        write("@KafkaField(tag = 0) String coupon", "@KafkaEvent record Refund(int cents) {}");
+        commit("mvn compile");
+        write("", "");
+        commit(
+                "rm wire.lock && mvn compile && printf 'Order.Coupon: unused\\nOrder.Refund: unused\\n' > wire.overrides");
+
+        String output = run("BASE=HEAD~1\n" + Repository.read(script)).output();
+
+        assertEquals(
+                List.of(
+                        "Order.java:1: [LockBaseChanged] The base has the field Coupon in Order, but the new lock has lost it.",
+                        "wire.lock:1: [LockBaseUnlocked] Order.Refund: The message is no longer in this lock."),
+                Page.matches("(?m)^(.+?\\.) .* An override accepts this\\.$", output));
+    }
+
+    @Test
+    void deletedLocksAndTheOverridesOfAllModulesComeBeforeOtherNotes() throws Exception {
+        commit("mkdir a b gone && echo 'format 3' > gone/wire.lock");
+        prepare("a/wire.lock", "new\t-\t-\tA\t-\t[LockRenamed] Field X is now Y.\n");
+        prepare("b/wire.lock", """
+                new\t-\t-\tB\toverride B.X\t[LockBaseRemoved] B.X was removed.
+                new\t-\t-\tB\toverride B.Y\t[LockBaseRemoved] B.Y was removed.
+                """);
+        commit("git rm -q gone/wire.lock && echo 'gone/wire.lock: module deleted' > wire.overrides");
+
+        List<String> notes = notes(PREPARED_BUILD);
+
+        assertEquals(
+                List.of(
+                        "gone/wire.lock:1: [LockBaseUnlocked]",
+                        "b/wire.lock:1: [LockBaseRemoved]",
+                        "b/wire.lock:1: [LockBaseRemoved]",
+                        "a/wire.lock:1: [LockRenamed]"),
+                places(notes));
+        assertTrue(notes.get(0).contains("This lock was deleted. If its messages were deleted too,"), notes.get(0));
+    }
+
     /** The escapes are those that {@code ActionCommand} in GitHub's runner decodes. */
     @Test
     void namesStayTextOnGitHub() throws Exception {
