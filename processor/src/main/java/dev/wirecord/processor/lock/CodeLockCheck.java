@@ -50,6 +50,9 @@ final class CodeLockCheck {
         if (isKept) {
             checkOpen();
         }
+        if (isKept && whyRejected().isPresent()) {
+            ErrorResponseCheck.check(comparison, site);
+        }
         return isKept;
     }
 
