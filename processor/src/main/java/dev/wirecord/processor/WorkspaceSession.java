@@ -102,7 +102,7 @@ final class WorkspaceSession {
         LockSession lock = new LockSession(environment, compiled, reporter);
         ExportSession export = new ExportSession(environment, compiled, reporter);
         MessagePipeline.checkTogether(complete, diagnostics);
-        lock.check(complete, List.of(), output, diagnostics);
+        lock.check(complete, List.of(), /* isLastRound= */ true, output, diagnostics);
         export.check(complete, List.of(), output, diagnostics);
         reporter.print(diagnostics, environment.getMessager());
         // The builder's errorRaised() is always false.

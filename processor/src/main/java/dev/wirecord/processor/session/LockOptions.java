@@ -33,7 +33,12 @@ record LockOptions(
 
     /** Returns whether the file is only read, as in every mode but {@code update}. */
     boolean isReadOnly() {
-        return requiresCurrentFile() || mode.equals("compare");
+        return requiresCurrentFile() || allowsOutdatedFile();
+    }
+
+    /** Returns whether a build passes without recording its edits, so that the file can still have old class names. */
+    boolean allowsOutdatedFile() {
+        return mode.equals("compare");
     }
 
     /** Returns whether the file must have everything that {@code update} mode would write. */

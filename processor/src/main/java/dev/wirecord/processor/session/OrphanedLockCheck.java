@@ -7,6 +7,7 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.incremental.ClassOutput;
+import dev.wirecord.processor.incremental.MessageIndex;
 import dev.wirecord.processor.lock.WireLock;
 import java.io.File;
 import java.util.Set;
@@ -59,16 +60,28 @@ public final class OrphanedLockCheck {
             if (base != null && new File(base).isFile() && (!options.isStrict() || ownsLock(environment, lock))) {
                 lock.compareWith(base, options.isStrict());
             }
+            // A module may inherit the option without seeing the locked records, so update mode is lenient.
+            boolean needsRecords = options.requiresCurrentFile()
+                    || (options.allowsOutdatedFile() && !mayHaveMovedMessages(environment));
             lock.checkRemoved(record -> {
                 TypeElement type = environment.getElementUtils().getTypeElement(record);
-                // A module may inherit the option without seeing the locked records, so update mode is lenient.
-                return type == null ? options.isReadOnly() : compiled.has(type);
+                return type == null ? needsRecords : compiled.has(type);
             });
             if (options.isStrict()) {
                 lock.writeReceipt(environment);
             }
         }
         return diagnostics;
+    }
+
+    /**
+     * Returns whether another compilation has the module's messages, and so has checked whether a missing record has moved.
+     * That is the case for tests, and for an incremental build.
+     */
+    private boolean mayHaveMovedMessages(ProcessingEnvironment environment) {
+        ClassOutput output = new ClassOutput(environment, OrphanedLockCheck.class);
+        return output.isOfTests()
+                || !new MessageIndex(environment, output).others(compiled).isEmpty();
     }
 
     /**

@@ -326,7 +326,7 @@ class ReviewNotesTest extends LockFixture {
         release("EVENT Order(String email) {}");
         regenerate("@KafkaEvent(name = \"Order\") record Purchase(String phone) {}");
 
-        assertEquals("LockRenamed Field", summary(review()));
+        assertEquals("LockRenamed Message, LockRenamed Field", summary(review()));
     }
 
     @Test
