@@ -67,6 +67,19 @@ class LockScriptNotesTest extends LockScriptFixture {
         assertFalse(Files.exists(project.resolve("wire.lock.base.checked")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-base", "-strict", "-overrides", "-rules-2", "-notes"})
+    void aMovedEventNeedsNoOverrideWithAReleasedScriptOrTheCurrentOne(String name) throws Exception {
+        write("String id", "");
+        commit("mvn compile");
+        Path source = project.resolve("Order.java");
+        Files.writeString(source, "package store; " + Files.readString(source));
+        commit("git update-ref refs/remotes/origin/main HEAD && mvn compile");
+
+        assertPasses("BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock" + name + ".sh"));
+        assertEquals(List.of("Order.java:1: [LockRenamed]"), places(notes("")));
+    }
+
     @Test
     void theReceiptOfAProcessorWithoutNotesPassesAndAddsNothing() throws Exception {
         prepare("wire.lock", "");

@@ -90,6 +90,7 @@ class DailyLoopTest {
         makeALockedEditAndTakeItBack();
         makeOtherErrors();
         addRenameAndDeleteEvents();
+        moveALockedEvent();
         useAClassAndANestedRecord();
         nameTheProvider();
         buildWithMaven();
@@ -179,6 +180,29 @@ class DailyLoopTest {
         rename("Order", "Purchase", ORDER);
         awaitError("CodecProvider.java", "[LockMessageGone]", "shop.Order is locked");
         rename("Purchase", "Order", ORDER + ", String customer");
+        awaitWorking();
+    }
+
+    /** The IDE does not write the lock, so every later compilation must find the block under its old name. */
+    private void moveALockedEvent() throws Exception {
+        Path moved =
+                Files.createDirectories(project.resolve("src/main/java/store")).resolve("Order.java");
+        String text = Files.readString(source("Order")).replace("package shop;", "package store;");
+        Files.delete(source("Order"));
+        server.notifyOf(source("Order"), Change.DELETED);
+        server.notifyOf(Files.writeString(moved, text.replace("int quantity", "long quantity")), Change.CREATED);
+        awaitError("CodecProvider.java", "[LockFieldChanged]", "store.Order.quantity");
+
+        server.notifyOf(Files.writeString(moved, text), Change.CHANGED);
+        awaitWorking();
+        save("Util", "package shop; class Util {}");
+        await("a class without messages", errors -> Files.exists(classes().resolve("shop/Util.class")));
+        awaitWorking();
+
+        Files.delete(moved);
+        server.notifyOf(moved, Change.DELETED);
+        saveEvent("Order", ORDER + ", String customer");
+        await("the old package", errors -> !Files.exists(classes().resolve("store/Order.class")));
         awaitWorking();
     }
 
