@@ -31,8 +31,7 @@ class AsJsonFieldsTest {
             @KafkaField(adapter = AsJson.class) Map<String, @Nullable Object> headers,
             @KafkaField(adapter = AsJson.class) List<Object> arguments,
 
-            @KafkaField(adapter = AsJson.class, nullable = "0+") @Nullable
-            JsonNode result) {}
+            @KafkaField(adapter = AsJson.class, nullable = "0+") @Nullable JsonNode result) {}
 
     private static final MessageCodec<Call> CODEC = CodecRegistry.load().codec(Call.class);
     private static final Call CALL = new Call(Map.of("a", 1), List.of("x", 2.5), NullNode.instance);
