@@ -21,7 +21,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Fork(jvmArgsPrepend = TopicValues.FORY_JVM_OPTION)
+// A fixed heap, because page faults in a growing one can distort a round.
+@Fork(jvmArgsPrepend = {TopicValues.FORY_JVM_OPTION, "-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch"})
 public class CommonShapes {
 
     @Param
