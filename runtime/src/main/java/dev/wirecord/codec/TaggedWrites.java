@@ -38,47 +38,51 @@ public final class TaggedWrites {
 
     /** Writes an int16. */
     public static int putInt16(Output out, int at, int tag, @Nullable Short value) {
-        return value == null ? at : putInt16(out, at, tag, value.shortValue());
+        return value == null ? at : TAGGED.putNullableInt16(out, begin(out, at, tag, 2), value);
     }
 
     /** Writes an int16 that cannot be null. */
     public static int putInt16(Output out, int at, int tag, short value) {
-        return TAGGED.end(out, out.setInt16(beginStruct(out, at, tag, 2), value));
+        int start = ScalarStructs.begin(out, begin(out, at, tag, 2), 2);
+        return TAGGED.end(out, out.setInt16(start, value));
     }
 
     /** Writes an int32. */
     public static int putInt32(Output out, int at, int tag, @Nullable Integer value) {
-        return value == null ? at : putInt32(out, at, tag, value.intValue());
+        return value == null ? at : TAGGED.putNullableInt32(out, begin(out, at, tag, 4), value);
     }
 
     /** Writes an int32 that cannot be null. */
     public static int putInt32(Output out, int at, int tag, int value) {
-        return TAGGED.end(out, out.setInt32(beginStruct(out, at, tag, 4), value));
+        int start = ScalarStructs.begin(out, begin(out, at, tag, 4), 4);
+        return TAGGED.end(out, out.setInt32(start, value));
     }
 
     /** Writes an int64. */
     public static int putInt64(Output out, int at, int tag, @Nullable Long value) {
-        return value == null ? at : putInt64(out, at, tag, value.longValue());
+        return value == null ? at : TAGGED.putNullableInt64(out, begin(out, at, tag, 8), value);
     }
 
     /** Writes an int64 that cannot be null. */
     public static int putInt64(Output out, int at, int tag, long value) {
-        return TAGGED.end(out, out.setInt64(beginStruct(out, at, tag, 8), value));
+        int start = ScalarStructs.begin(out, begin(out, at, tag, 8), 8);
+        return TAGGED.end(out, out.setInt64(start, value));
     }
 
     /** Writes a float64. */
     public static int putFloat64(Output out, int at, int tag, @Nullable Double value) {
-        return value == null ? at : putFloat64(out, at, tag, value.doubleValue());
+        return value == null ? at : TAGGED.putNullableFloat64(out, begin(out, at, tag, 8), value);
     }
 
     /** Writes a float64 that cannot be null. */
     public static int putFloat64(Output out, int at, int tag, double value) {
-        return TAGGED.end(out, out.setFloat64(beginStruct(out, at, tag, 8), value));
+        int start = ScalarStructs.begin(out, begin(out, at, tag, 8), 8);
+        return TAGGED.end(out, out.setFloat64(start, value));
     }
 
     /** Writes a float as a float64. */
     public static int putFloat(Output out, int at, int tag, @Nullable Float value) {
-        return value == null ? at : putFloat(out, at, tag, value.floatValue());
+        return value == null ? at : TAGGED.putNullableFloat(out, begin(out, at, tag, 8), value);
     }
 
     /** Writes a float as a float64 that cannot be null. */
@@ -192,11 +196,6 @@ public final class TaggedWrites {
         }
         int start = out.beginTaggedField(at, tag);
         return out.endTaggedField(start, TAGGED.putNullableZonedDateTime(out, start, value));
-    }
-
-    /** Writes everything that precedes a struct's fields, and ensures capacity for the rest of the struct. */
-    private static int beginStruct(Output out, int at, int tag, int size) {
-        return ScalarStructs.begin(out, begin(out, at, tag, size), size);
     }
 
     /**
