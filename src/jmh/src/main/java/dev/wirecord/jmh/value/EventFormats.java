@@ -59,26 +59,6 @@ public final class EventFormats {
         return ForyFormats.COMPATIBLE.of(values(), OrderPlaced.class);
     }
 
-    /** Returns the serde for each class of events. */
-    public static List<Format<?>> mixedSerde() {
-        Events events = new Events();
-        return List.of(
-                serde(),
-                serde(events::paymentCaptured, PaymentCapturedCodec.INSTANCE),
-                serde(events::parcelScanned, ParcelScannedCodec.INSTANCE),
-                serde(events::customerUpdated, CustomerUpdatedCodec.INSTANCE));
-    }
-
-    /** Returns Fory for the events of {@link #mixedSerde}. */
-    public static List<Format<?>> mixedFory() {
-        Events events = new Events();
-        return List.of(
-                fory(),
-                ForyFormats.COMPATIBLE.of(events::paymentCaptured, PaymentCaptured.class),
-                ForyFormats.COMPATIBLE.of(events::parcelScanned, ParcelScanned.class),
-                ForyFormats.COMPATIBLE.of(events::customerUpdated, CustomerUpdated.class));
-    }
-
     private static Supplier<OrderPlaced> values() {
         return new Events()::orderPlaced;
     }

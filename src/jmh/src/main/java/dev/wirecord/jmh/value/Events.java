@@ -51,48 +51,6 @@ public final class Events {
                 anyOf(OrderPlaced.Tax.values()));
     }
 
-    PaymentCaptured paymentCaptured() {
-        return new PaymentCaptured(
-                eventId(),
-                orderId(),
-                time(),
-                anyOf(PaymentCaptured.Method.values()),
-                anyOf(Currency.values()),
-                amount(200_000),
-                inPercent(70, amount(500)),
-                "pay_" + Long.toHexString(random.nextLong()),
-                random.nextInt(1, 4));
-    }
-
-    ParcelScanned parcelScanned() {
-        return new ParcelScanned(
-                eventId(),
-                "TRK" + random.nextLong(1_000_000_000_000L),
-                inPercent(80, LocalDate.ofEpochDay(random.nextInt(20_000, 21_000))),
-                random.nextBoolean(),
-                list(
-                        1,
-                        6,
-                        () -> new ParcelScanned.Scan(
-                                time(),
-                                anyOf(ParcelScanned.Stage.values()),
-                                city(),
-                                random.nextDouble(90),
-                                random.nextDouble(180))));
-    }
-
-    CustomerUpdated customerUpdated() {
-        return new CustomerUpdated(
-                random.nextLong(10_000_000),
-                time(),
-                "Customer " + random.nextInt(1_000_000),
-                "customer." + random.nextInt(1_000_000) + "@example.com",
-                inPercent(60, "+1555" + random.nextInt(1_000_000, 10_000_000)),
-                inPercent(80, address()),
-                list(0, 4, () -> text("books", "outdoor", "home and garden", "electronics", "tea")),
-                labels());
-    }
-
     InvoiceIssued invoiceIssued() {
         return invoiceOf(list(1, 7, this::charge));
     }
