@@ -33,7 +33,7 @@ class NumberListsTest {
         ByteBuffer expected = ByteBuffer.allocate(size * Integer.BYTES);
         expected.asIntBuffer().put(numbers);
 
-        assertWrites(expected, Int32List.of(numbers), ArrayWriter::putInt32List);
+        assertWrites(expected.array(), Int32List.of(numbers), ArrayWriter::putInt32List);
     }
 
     @ParameterizedTest
@@ -43,7 +43,7 @@ class NumberListsTest {
         ByteBuffer expected = ByteBuffer.allocate(size * Long.BYTES);
         expected.asLongBuffer().put(numbers);
 
-        assertWrites(expected, Int64List.of(numbers), ArrayWriter::putInt64List);
+        assertWrites(expected.array(), Int64List.of(numbers), ArrayWriter::putInt64List);
     }
 
     @ParameterizedTest
@@ -56,15 +56,15 @@ class NumberListsTest {
         ByteBuffer expected = ByteBuffer.allocate(size * Double.BYTES);
         expected.asDoubleBuffer().put(numbers);
 
-        assertWrites(expected, Float64List.of(numbers), ArrayWriter::putFloat64List);
+        assertWrites(expected.array(), Float64List.of(numbers), ArrayWriter::putFloat64List);
     }
 
-    private static <E> void assertWrites(ByteBuffer expected, List<E> decoded, ArrayKind.Write<List<E>> write) {
+    private static <E> void assertWrites(byte[] expected, List<E> decoded, ArrayKind.Write<List<E>> write) {
         List<List<E>> lists = new ArrayList<>(nullableCopies(decoded));
         lists.add(decoded);
         lists.add(List.copyOf(decoded));
         for (List<E> list : lists) {
-            assertPuts(expected.array(), (out, at) -> write.at(out, at, list));
+            assertPuts(expected, (out, at) -> write.at(out, at, list));
         }
         for (int index = 0; index < decoded.size(); index++) {
             List<E> withNull = new ArrayList<>(decoded);

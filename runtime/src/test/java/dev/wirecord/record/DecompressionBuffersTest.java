@@ -4,6 +4,7 @@ import static dev.wirecord.record.Batches.only;
 import static dev.wirecord.record.CompressedBatches.HEADER;
 import static dev.wirecord.record.CompressedBatches.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,7 +17,6 @@ import dev.wirecord.support.Allocation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -171,9 +171,10 @@ class DecompressionBuffersTest {
             }
 
             long withReaders = usedHeap();
+            // This use keeps the readers reachable while the heap is measured.
+            assertFalse(Arrays.asList(readers).contains(null));
             Arrays.fill(readers, null);
             long heldByEach = (withReaders - usedHeap()) / readers.length;
-            Reference.reachabilityFence(readers);
 
             assertTrue(heldByEach < LARGE_RECORD / 2, count + " records hold " + heldByEach + " bytes");
         }

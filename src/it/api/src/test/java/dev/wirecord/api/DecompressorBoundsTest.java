@@ -30,6 +30,7 @@ import org.xerial.snappy.Snappy;
  * Checks that no decompressor writes outside its target. Native and unsafe code can do that without an exception, and some
  * JDKs hide the corrupt heap, so the target lies between guard bytes of the same array.
  */
+@SuppressWarnings("ByteBufferBackingArray") // Each target wraps a whole array, whose other bytes are the guards.
 class DecompressorBoundsTest {
 
     private static final int GUARD_SIZE = 4096;
