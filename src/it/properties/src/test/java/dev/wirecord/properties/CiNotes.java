@@ -24,6 +24,7 @@ final class CiNotes {
             + "|\\[LockBytesChange] .* (became a Map|became a KafkaError|is no longer a KafkaError),.*";
 
     private static final int RECORD_COLUMN = 3;
+    private static final int TOPIC_COLUMN = 4;
     private static final int TEXT_COLUMN = 5;
 
     private final List<String> overrides;
@@ -43,6 +44,19 @@ final class CiNotes {
                 .toList();
         receipt.forEach(
                 columns -> assertFalse(columns[TEXT_COLUMN].startsWith("[InternalError]"), columns[TEXT_COLUMN]));
+        assertEquals(new TreeSet<>(overrides), listedOverrides(), "the overrides whose differences CI lists");
+    }
+
+    private Set<String> listedOverrides() {
+        return receipt.stream()
+                .filter(CiNotes::isAboutOverride)
+                .map(columns -> columns[TOPIC_COLUMN].split(" ", -1)[1])
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns whether a note lists a difference that an override accepts. Its topic then has the override's name. */
+    private static boolean isAboutOverride(String[] columns) {
+        return columns[TOPIC_COLUMN].startsWith("override ");
     }
 
     private static Compilation check(List<JavaFileObject> sources, Path lock, Path base, List<String> overrides)
@@ -70,10 +84,10 @@ final class CiNotes {
         assertEquals(expected, listed, () -> "the notes in CI, with the overrides " + overrides + ", for\n" + source);
     }
 
-    /** Returns the notes about the types of a message. */
+    /** Returns the notes about the types of a message, except those that list what an override accepts. */
     Set<String> listed(Declaration message) {
         return normalized(receipt.stream()
-                .filter(columns -> isOf(message, columns[RECORD_COLUMN]))
+                .filter(columns -> isOf(message, columns[RECORD_COLUMN]) && !isAboutOverride(columns))
                 .map(columns -> columns[TEXT_COLUMN]));
     }
 
