@@ -89,6 +89,17 @@ class JsonOmissionsTest {
             @JsonSerialize on part | public class Event { @JsonSerialize(as = S.class) public P part = new P(); } final class P extends S { public KEY } class S { ID }
             @JsonSerialize on parts | public class Event { @JsonSerialize(contentAs = S.class) public List<P> parts = List.of(new P()); } final class P extends S { public KEY } class S { ID }
             none | public class Event { @JsonSerialize(as = P.class) public P part = new P(); } final class P { public KEY }
+            @JsonSerializeAs | @JsonSerializeAs(S.class) public class Event extends S { public KEY } class S { ID }
+            @JsonSerializeAs | public class Event extends S { public KEY } @JsonSerializeAs(S.class) class S { ID }
+            @JsonSerializeAs | @JsonSerialize @JsonSerializeAs(I.class) public record Event(String id, String key) implements I { NEW } interface I { @JsonProperty String id(); }
+            none | @JsonSerializeAs(S.class) public class Event extends S {} class S { ID public KEY }
+            @JsonSerializeAs on part | public class Event { @JsonSerializeAs(S.class) public P part = new P(); } final class P extends S { public KEY } class S { ID }
+            @JsonSerializeAs on parts | public class Event { @JsonSerializeAs(content = S.class) public List<P> parts = List.of(new P()); } final class P extends S { public KEY } class S { ID }
+            none | public class Event { ID @JsonSerializeAs(String.class) KEY }
+            @JsonIgnoreType | public record Event(String id, T key) { public Event() { this("1", new T("SECRET")); } } record T(String text) implements I {} @JsonIgnoreType interface I {}
+            @JsonIgnoreType | public record Event(String id, T key) { public Event() { this("1", new T()); } } final class T extends S {} @JsonIgnoreType class S { public String text = "SECRET"; }
+            none | public record Event(String id, T key) { public Event() { this("1", new T("SECRET")); } } @JsonIgnoreType(false) record T(String text) implements I {} @JsonIgnoreType interface I {}
+            none | public class Event { ID public T key = new T(); } final class T extends S implements I { public String text = "SECRET"; } @JsonIgnoreType class S {} @JsonIgnoreType(false) interface I {}
             """;
 
     @TestFactory

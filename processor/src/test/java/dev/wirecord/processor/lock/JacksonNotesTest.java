@@ -143,6 +143,22 @@ class JacksonNotesTest extends LockFixture {
     }
 
     @Test
+    void theSuperclassOfATransientFieldCausesNoWarningAboutMissingAnnotations() throws Exception {
+        Path classes = Files.createDirectory(folder.resolve("library"));
+        Workspace library = new Workspace(classes);
+        assertCompiles(library, Sources.source("lib.Cache", """
+                public class Cache extends Base {}
+                @Nonnull(when = When.MAYBE) class Base {}
+                @interface Nonnull { When when(); }
+                enum When { MAYBE }
+                """));
+        Files.delete(classes.resolve("lib/When.class"));
+
+        assertCompiles(
+                withJackson().with(library), event("class Event { public String id; transient lib.Cache cache; }", ""));
+    }
+
+    @Test
     void bothWaysOfTheNoteForAJsonNameCompile() throws Exception {
         String record = "record Event(%s boolean isPaid) {}";
         assertNote("take the old name out of the wire lock", withJackson().compile(event(record.formatted(""), "")));
