@@ -19,6 +19,7 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 import org.jspecify.annotations.Nullable;
@@ -98,17 +99,18 @@ final class JsonNaming {
 
     /** Returns whether a method has the name and signature of a getter, whatever its modifiers are. */
     static boolean isBeanGetter(ExecutableElement method) {
-        String name = method.getSimpleName().toString();
         return method.getParameters().isEmpty()
-                && GETTER.matcher(name).matches()
-                && (!name.startsWith("is") || returnsBoolean(method));
+                && isBeanGetter(method.getSimpleName().toString(), method.getReturnType());
     }
 
-    private static boolean returnsBoolean(ExecutableElement getter) {
+    /** Returns whether a method without parameters would be a getter if it had this name and return type. */
+    static boolean isBeanGetter(String name, TypeMirror returned) {
+        return GETTER.matcher(name).matches() && (!name.startsWith("is") || isBoolean(returned));
+    }
+
+    private static boolean isBoolean(TypeMirror type) {
         return Set.of("boolean", "Boolean", "Optional<Boolean>")
-                .contains(TypeNames.simple(getter.getReturnType())
-                        .replaceAll("@\\S+ ", "")
-                        .strip());
+                .contains(TypeNames.simple(type).replaceAll("@\\S+ ", "").strip());
     }
 
     /** Returns the name of a property without the naming strategy. Its field is the first member. */
