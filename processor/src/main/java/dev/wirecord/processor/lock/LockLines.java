@@ -27,6 +27,11 @@ final class LockLines {
         return hasCurrent() ? lines.get(index) : "";
     }
 
+    /** Returns the line after the current one, which is empty at the end of the file. */
+    String next() {
+        return index + 1 < lines.size() ? lines.get(index + 1) : "";
+    }
+
     /** Returns the number of the current line, from 1. */
     int lineNumber() {
         return index + 1;

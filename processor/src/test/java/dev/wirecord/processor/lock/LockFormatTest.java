@@ -1,12 +1,16 @@
 package dev.wirecord.processor.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the migration from lock formats 1 and 2 to format 3. */
 class LockFormatTest extends OrderFixture {
@@ -102,6 +106,37 @@ class LockFormatTest extends OrderFixture {
         Files.writeString(lock(), lockText().replace("format 3\n", ""));
 
         assertRejected("[LockUnreadable]", clean(), SOURCE);
+    }
+
+    @Test
+    void aBlockThatIsMovedIntoAnEmptyFileKeepsItsFactsAndValues() throws IOException {
+        MessageCodec<Object> old = release(SOURCE);
+        String complete = Files.readString(lock());
+        Files.writeString(lock(), complete.substring(complete.indexOf("shop.Order")));
+
+        assertRejected("[LockJavaType]", clean(), order("0", COMPONENTS.replace("Set", "List"), NESTED));
+        assertCompiles(clean("-Awirecord.lock.mode=check"), SOURCE);
+        MessageCodec<Object> moved = release(SOURCE);
+
+        assertEquals(complete, Files.readString(lock()));
+        String stored = "0000 020261 3ff8000000000000 00000000000000010000000200 00";
+        assertTrue(
+                read(moved, stored).toString().startsWith("Order[labels=[a], rate=1.5, time=Time[seconds=1, nanos=2]"));
+        assertEquals(read(old, stored).toString(), read(moved, stored).toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "format 2\n"})
+    void aBlockThatIsMovedIntoAnEarlierFormatLeavesTheOtherBlocksAsTheyAre(String format) throws IOException {
+        release(SOURCE);
+        String complete = Files.readString(lock());
+        String other = format.isEmpty() ? OTHER : OTHER.replace("[]int32 0+", "[]int32 0+ set");
+        Files.writeString(lock(), format + other + complete.substring(complete.indexOf("shop.Order")));
+
+        assertCompiles(
+                clean("-Awirecord.lock.mode=check"),
+                SOURCE,
+                declare("shop.Other", "DATA, versions = \"0\"", "java.util.Set<Integer> ids"));
     }
 
     @Test
