@@ -79,6 +79,11 @@ record LockedMessage(
         return api.contains(" ");
     }
 
+    /** Returns the API key of a block that {@linkplain #hasApiKey has one}. */
+    int apiKey() {
+        return Integer.parseInt(api.substring(api.indexOf(' ') + 1));
+    }
+
     private boolean is(MessageType type) {
         return api.startsWith(type.kafkaName());
     }
