@@ -38,7 +38,7 @@ class SchemaAdviceTest extends OrderFixture {
 
     @Test
     void removedFieldIsEndedAndNotRetired() throws IOException {
-        String attributes = "'versions': '0', 'ignorable': true";
+        String attributes = "'versions': '0'";
 
         String error = error(QTY, "");
 
