@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,27 @@ class SchemaAdviceTest extends OrderFixture {
 
         assertTrue(error.contains("give it `" + attributes + "`, with `'validVersions': '0-1'` on Order"), error);
         assertReads("Order[qty=3", "0-1", QTY.replace("'versions': '0+'", attributes));
+    }
+
+    @Test
+    void replacedVersionGetsTheRangeThatKeepsStoredValues() throws IOException {
+        assertEquals("", compile(clean("-proc:only"), "0", QTY));
+
+        String log = compile(clean("-proc:only"), "1", QTY);
+
+        assertReads(
+                "Order[qty=3",
+                Page.matches("Write `\"validVersions\": \"(.+?)\"`", log).get(0),
+                QTY);
+    }
+
+    @Test
+    void newNumberReadsAsTheDefaultThatReplacesItsZero() throws IOException {
+        String error = error(QTY, QTY + ", " + QTY.replace("Qty", "Tip"));
+
+        assertTrue(error.contains("tip reads as zero, unless you add a `default` now"), error);
+        assertReads(
+                "Order[qty=3, tip=5", "0", QTY + ", " + Page.code(error).get(0).replace("}", ", 'default': '5'}"));
     }
 
     @Test
