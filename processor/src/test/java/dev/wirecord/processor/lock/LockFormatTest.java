@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.MessageCodec;
@@ -149,6 +150,18 @@ class LockFormatTest extends OrderFixture {
 
         assertRejected(
                 "[LockFieldChanged]", clean(), order("0", component.formatted(separators.replace("2029", "2028")), ""));
+    }
+
+    @Test
+    void aLicenceHeaderStaysOnlyUntilAnEditIsRecorded() throws IOException {
+        edit(order("0", "int id", ""));
+        Files.writeString(lock(), "# Copyright\n" + Files.readString(lock()));
+
+        edit(order("0", "int id", ""));
+        assertLockContains("# Copyright");
+
+        edit(order("0-1", "int id", ""), VERSION_NEW);
+        assertFalse(lockText().contains("Copyright"), lockText());
     }
 
     @Test
