@@ -9,13 +9,17 @@ public final class AtomicReferenceArray<E> {
         elements = new Object[length];
     }
 
-    public void set(int index, E element) {
+    @SuppressWarnings("unchecked") // every stored element is an E
+    public E get(int index) {
+        return (E) elements[index];
+    }
+
+    public void lazySet(int index, E element) {
         elements[index] = element;
     }
 
-    @SuppressWarnings("unchecked") // only set puts elements in
     public E getAndSet(int index, E element) {
-        E before = (E) elements[index];
+        E before = get(index);
         elements[index] = element;
         return before;
     }
