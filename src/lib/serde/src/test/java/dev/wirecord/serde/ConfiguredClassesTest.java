@@ -59,6 +59,35 @@ class ConfiguredClassesTest {
     }
 
     @Test
+    void findsNestedClassesByTheirNamesInSourceCode() {
+        hideTheApplication();
+        configs.put("wirecord.value.class", Cart.class.getCanonicalName());
+        configs.put("wirecord.value.topics", "carts:" + Cart.class.getCanonicalName());
+        configs.put("wirecord.value.fallback.deserializer", Formats.Json.class.getCanonicalName());
+        try (WirecordSerde<Cart> serde = new WirecordSerde<>()) {
+            serde.configure(configs, false);
+
+            for (String topic : List.of("carts", "unlisted")) {
+                assertEquals(
+                        CART,
+                        serde.deserializer()
+                                .deserialize(topic, serde.serializer().serialize(topic, CART)));
+                assertEquals(CART, serde.deserializer().deserialize(topic, JSON));
+            }
+        }
+    }
+
+    static final class Formats {
+
+        private Formats() {}
+
+        /** Is nested twice, and loads the event's class with the context class loader. */
+        public static final class Json extends JacksonJsonDeserializer<Cart> {
+            public Json() {}
+        }
+    }
+
+    @Test
     void aDryRunFindsItsDelegatesAndTheyFindTheirClasses() {
         hideTheApplication();
         configs.put("wirecord.value.dry.run.serializer", JacksonJsonSerializer.class.getName());
@@ -99,15 +128,7 @@ class ConfiguredClassesTest {
     void findsARecordThatOnlyItsProviderCanLoad(@TempDir Path directory) throws Exception {
         Class<?> type = Generation.compile(
                 directory.resolve("classes"), "Parcel", "@KafkaEvent public record Parcel(String id) {}");
-        Thread.currentThread().setContextClassLoader(new ClassLoader(type.getClassLoader()) {
-            @Override
-            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-                if (name.equals("shop.Parcel")) {
-                    throw new ClassNotFoundException(name);
-                }
-                return super.loadClass(name, resolve);
-            }
-        });
+        hideFromLookupsByName(type);
         Object parcel = Generation.create(type, "7");
 
         try (WirecordSerde<Object> serde = new WirecordSerde<>()) {
@@ -120,6 +141,31 @@ class ConfiguredClassesTest {
             // The message's name is not a class name.
             assertThrows(ConfigException.class, () -> serde.configure(Map.of("wirecord.value.class", "Parcel"), false));
         }
+    }
+
+    @Test
+    void findsANestedRecordThatOnlyItsProviderCanLoad(@TempDir Path directory) throws Exception {
+        Class<?> type = Generation.compile(
+                        directory.resolve("classes"),
+                        "Events",
+                        "public class Events { @KafkaEvent public record Parcel(String id) {} }")
+                .getDeclaredClasses()[0];
+        hideFromLookupsByName(type);
+
+        assertSame(type, ConfiguredClasses.loadRecord("wirecord.value.class", "shop.Events.Parcel"));
+        assertSame(type, ConfiguredClasses.loadRecord("wirecord.value.class", "shop.Events$Parcel"));
+    }
+
+    private static void hideFromLookupsByName(Class<?> type) {
+        Thread.currentThread().setContextClassLoader(new ClassLoader(type.getClassLoader()) {
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                if (name.equals(type.getName())) {
+                    throw new ClassNotFoundException(name);
+                }
+                return super.loadClass(name, resolve);
+            }
+        });
     }
 
     @Test
