@@ -49,7 +49,7 @@ class ArchitectureTest {
         assertEquals(Map.of(), cycles(name -> name.equals("schemas.codec") ? name : name.replaceAll("\\..*", "")));
     }
 
-    /** Released types must stay in {@code command} and {@code input}, so subpackages may import their parent. */
+    /** Subpackages may import their parent, which has the types that they share. */
     @Test
     void subpackagesHaveNoCycles() {
         assertEquals(Map.of(), cycles(name -> name.contains(".") ? name : ""));

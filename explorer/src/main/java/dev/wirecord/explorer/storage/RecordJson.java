@@ -54,7 +54,7 @@ final class RecordJson {
     }
 
     private static void addTypeHeaderMembers(ObjectNode json, Record record, MessageTree value) {
-        // A header decodes a value without any option, and scripts that read its bytes must still find them.
+        // A header decodes a value without any option, so the bytes are included for a script that expects them.
         if (value.isSound()
                 && record.headers().stream().anyMatch(header -> header.key().equals(TypeHeaders.KEY))) {
             json.put("valueBase64", ContentText.copy(record.value()));

@@ -1,2 +1,2 @@
-/** Option mixins that subcommands share. Internal: its types are public only for the subcommands, and may change. */
+/** Option mixins that subcommands share. */
 package dev.wirecord.explorer.command.option;

@@ -1,2 +1,2 @@
-/** Terminal output: colours, tables, wrapping and exit codes. Internal: its types may change in any release. */
+/** Terminal output: colours, tables, wrapping and exit codes. */
 package dev.wirecord.explorer.command.terminal;

@@ -5,7 +5,7 @@ import gg.jte.Content;
 import gg.jte.html.HtmlTemplateOutput;
 import org.jspecify.annotations.Nullable;
 
-/** The page layout for templates of other modules, which jte cannot link to {@code layout.jte}. Internal: may change. */
+/** The page layout for templates of other modules, which jte cannot link to {@code layout.jte}. */
 public final class Layout {
 
     private Layout() {}

@@ -1,2 +1,2 @@
-/** Splits bytes into frames and detects which API a response belongs to. Internal: its types may change in any release. */
+/** Splits bytes into frames and detects which API a response belongs to. */
 package dev.wirecord.explorer.input.detect;

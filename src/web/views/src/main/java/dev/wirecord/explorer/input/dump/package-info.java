@@ -1,2 +1,2 @@
-/** Parsers for dumps with offsets: xxd, hexdump, od, tcpdump, Wireshark and debuggers. Internal: its types may change in any release. */
+/** Parsers for dumps with offsets: xxd, hexdump, od, tcpdump, Wireshark and debuggers. */
 package dev.wirecord.explorer.input.dump;

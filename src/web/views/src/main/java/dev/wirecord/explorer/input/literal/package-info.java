@@ -1,2 +1,2 @@
-/** Parsers for hex, base64, and the byte and string literals of programming languages. Internal: its types may change in any release. */
+/** Parsers for hex, base64, and the byte and string literals of programming languages. */
 package dev.wirecord.explorer.input.literal;

@@ -125,7 +125,8 @@ final class TreesText {
                 Object value = JavaValueText.parse(kind, word());
                 return type instanceof ScalarType scalar ? FieldText.value(scalar, value.toString()) : value;
             } catch (IllegalArgumentException e) {
-                // Invalid values, and the output of earlier releases, have the wire value.
+                // A tree shows the wire value if it is invalid for the Java type, and saved trees may show it
+                // throughout.
                 at = start;
             }
         }

@@ -1,2 +1,2 @@
-/** Parsers for logs and JSON: broker request logs, client debug logs and the command's own output. Internal: its types may change in any release. */
+/** Parsers for logs and JSON: broker request logs, client debug logs and the command's own output. */
 package dev.wirecord.explorer.input.log;

@@ -1,2 +1,2 @@
-/** The interface and text utilities that the parsers share. Internal: its types may change in any release. */
+/** The interface and text utilities that the parsers share. */
 package dev.wirecord.explorer.input.text;

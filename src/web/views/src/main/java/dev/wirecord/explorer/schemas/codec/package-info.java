@@ -1,2 +1,2 @@
-/** The codec for messages that have a schema but no record. Internal: its types may change in any release. */
+/** The codec for messages that have a schema but no record. */
 package dev.wirecord.explorer.schemas.codec;

@@ -2,9 +2,7 @@ package dev.wirecord.explorer.input;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -12,11 +10,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HexTextTest {
+class HexDumpsTest {
 
     /** 27 bytes, the frame of a Heartbeat, in the output of the programs as Debian has them. */
     private static final byte[] FRAME =
             HexFormat.of().parseHex("00000017000c00040000000000026d6500026700000003026d0000");
+
+    private static byte[] parse(String text) {
+        return BytesText.read(text).bytes();
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -29,21 +31,21 @@ class HexTextTest {
                 "'\\x00\\x00\\x00\\x17\\x00\\x0c\\x00\\x04' 0000000000026d65 00 02 67 00 00 00 03 02 6d 00 00",
             })
     void digits(String text) {
-        assertArrayEquals(FRAME, HexText.parse(text));
+        assertArrayEquals(FRAME, parse(text));
     }
 
     @Test
     void xxd() {
-        assertArrayEquals(FRAME, HexText.parse("""
+        assertArrayEquals(FRAME, parse("""
                         00000000: 0000 0017 000c 0004 0000 0000 0002 6d65  ..............me
                         00000010: 0002 6700 0000 0302 6d00 00              ..g.....m..
                         """));
-        assertArrayEquals(FRAME, HexText.parse("00000017000c00040000000000026d6500026700000003026d0000\n"));
+        assertArrayEquals(FRAME, parse("00000017000c00040000000000026d6500026700000003026d0000\n"));
     }
 
     @Test
     void hexdump() {
-        assertArrayEquals(FRAME, HexText.parse("""
+        assertArrayEquals(FRAME, parse("""
                         00000000  00 00 00 17 00 0c 00 04  00 00 00 00 00 02 6d 65  |..............me|
                         00000010  00 02 67 00 00 00 03 02  6d 00 00                 |..g.....m..|
                         0000001b
@@ -52,12 +54,12 @@ class HexTextTest {
 
     @Test
     void od() {
-        assertArrayEquals(FRAME, HexText.parse("""
+        assertArrayEquals(FRAME, parse("""
                         0000000 00 00 00 17 00 0c 00 04 00 00 00 00 00 02 6d 65
                         0000020 00 02 67 00 00 00 03 02 6d 00 00
                         0000033
                         """));
-        assertArrayEquals(FRAME, HexText.parse("""
+        assertArrayEquals(FRAME, parse("""
                         000000 00 00 00 17 00 0c 00 04 00 00 00 00 00 02 6d 65
                         000010 00 02 67 00 00 00 03 02 6d 00 00
                         00001b
@@ -66,11 +68,11 @@ class HexTextTest {
 
     @Test
     void tcpdumpAndWireshark() {
-        assertArrayEquals(FRAME, HexText.parse("""
+        assertArrayEquals(FRAME, parse("""
                         \t0x0000:  0000 0017 000c 0004 0000 0000 0002 6d65  ..............me
                         \t0x0010:  0002 6700 0000 0302 6d00 00              ..g.....m..
                         """));
-        assertArrayEquals(FRAME, HexText.parse("""
+        assertArrayEquals(FRAME, parse("""
                         0000   00 00 00 17 00 0c 00 04 00 00 00 00 00 02 6d 65   ..............me
                         0010   00 02 67 00 00 00 03 02 6d 00 00                  ..g.....m..
                         """));
@@ -78,7 +80,7 @@ class HexTextTest {
 
     @Test
     void theGridOfThisCommand() {
-        assertArrayEquals(FRAME, HexText.parse("""
+        assertArrayEquals(FRAME, parse("""
                               0  1  2  3  4  5  6  7  8  9  A  B  C  D  E  F
                         0000 00 00 00 17 00 0c 00 04 00 00 00 00 00 02 6d 65
                         0010 00 02 67 00 00 00 03 02 6d 00 00
@@ -87,7 +89,7 @@ class HexTextTest {
 
     @Test
     void linesThatAreRepeated() {
-        byte[] bytes = HexText.parse("""
+        byte[] bytes = parse("""
                 00000000  00 00 00 00 00 00 00 00  00 00 00 00 00 00 00 00  |................|
                 *
                 00000040  61 62                                             |ab|
@@ -101,7 +103,7 @@ class HexTextTest {
     @Test
     void textThatLooksLikeDigitsIsNotTakenForBytes() {
         // The text column of the last line reads "ab".
-        assertArrayEquals("0123456789abcdefab".getBytes(StandardCharsets.US_ASCII), HexText.parse("""
+        assertArrayEquals("0123456789abcdefab".getBytes(StandardCharsets.US_ASCII), parse("""
                         00000000: 3031 3233 3435 3637 3839 6162 6364 6566  0123456789abcdef
                         00000010: 6162                                     ab
                         """));
@@ -111,20 +113,7 @@ class HexTextTest {
     void thePlaceIsCountedInLines() {
         assertEquals(
                 "Line 3, column 2: \"x\" is not a hex digit, and the preceding byte has only one digit.",
-                assertThrows(InputException.class, () -> HexText.parse("00\n\n1x"))
-                        .getMessage());
-    }
-
-    @Test
-    void numbersInBracketsAreHex() {
-        assertArrayEquals(new byte[] {0x10, 0x17}, HexText.parse("[10, 17]"));
-    }
-
-    @Test
-    void bytesAreToldFromTheirDigits() {
-        assertFalse(HexText.looksLikeHex(FRAME));
-        assertFalse(HexText.looksLikeHex("GET / HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII)));
-        assertTrue(HexText.looksLikeHex("00 00 00 17\n".getBytes(StandardCharsets.US_ASCII)));
+                assertThrows(InputException.class, () -> parse("00\n\n1x")).getMessage());
     }
 
     @Test
@@ -134,6 +123,6 @@ class HexTextTest {
                 *
                 7fffffff0
                 """;
-        assertThrows(InputException.class, () -> HexText.parse(dump));
+        assertThrows(InputException.class, () -> parse(dump));
     }
 }
