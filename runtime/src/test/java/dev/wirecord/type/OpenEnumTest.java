@@ -2,12 +2,14 @@ package dev.wirecord.type;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +58,25 @@ class OpenEnumTest {
         assertNotEquals(OpenEnum.of(Status.NEW), (Object) OpenEnum.of(Thread.State.NEW));
     }
 
+    @Test
+    void aValidInstanceIsItsOwnSerializedForm() throws Exception {
+        for (OpenEnum<Status> value : ASCENDING) {
+            assertSame(value, writeReplace(value));
+        }
+    }
+
+    /** Hessian calls {@code writeReplace} on each replacement in turn, until one returns itself. */
+    private static void assertReplacementEnds(OpenEnum<?> value) throws ReflectiveOperationException {
+        Object replacement = writeReplace(value);
+        assertSame(replacement, writeReplace(replacement));
+    }
+
+    private static Object writeReplace(Object value) throws ReflectiveOperationException {
+        Method method = OpenEnum.class.getDeclaredMethod("writeReplace");
+        method.setAccessible(true);
+        return method.invoke(value);
+    }
+
     private static void assertBehavesLike(OpenEnum<Status> expected, OpenEnum<Status> generated) throws Exception {
         assertEquals(expected.toString(), generated.toString());
         assertEquals(expected.hashCode(), generated.hashCode());
@@ -68,6 +89,7 @@ class OpenEnumTest {
             assertEquals(order(other, expected), order(other, generated), other::toString);
         }
         assertEquals(expected, serializedCopy(generated));
+        assertReplacementEnds(generated);
     }
 
     private static int order(OpenEnum<Status> left, OpenEnum<Status> right) {
