@@ -58,13 +58,13 @@ class FaultSweepTest {
     @Import(MockKafkaConfiguration.class)
     static class Parameters {
 
-        @FaultSweep(maxRuns = 1)
+        @FaultSweep(strict = false, maxRuns = 1)
         void autowired(@Autowired MockBroker kafka) {
             kafka.topic("orders").produce("17", "two apples");
             kafka.topic("invoices").await(1, Duration.ofSeconds(30));
         }
 
-        @FaultSweep
+        @FaultSweep(strict = false)
         void plain(MockBroker unusedByTheApplication) {
             unusedByTheApplication.topic("invoices").await(1, Duration.ZERO);
         }
@@ -84,7 +84,7 @@ class FaultSweepTest {
         @Autowired
         ProducerFactory<String, String> factory;
 
-        @FaultSweep(strict = true, maxRuns = 1, quietMillis = 100)
+        @FaultSweep(maxRuns = 1, quietMillis = 100)
         void own() {
             var own = new DefaultKafkaProducerFactory<String, String>(factory.getConfigurationProperties());
             try {
@@ -94,7 +94,7 @@ class FaultSweepTest {
             }
         }
 
-        @FaultSweep(strict = true, maxRuns = 1, quietMillis = 100)
+        @FaultSweep(maxRuns = 1, quietMillis = 100)
         void context() {
             order(shared);
         }
@@ -116,7 +116,7 @@ class FaultSweepTest {
         @Autowired
         KafkaTemplate<String, String> template;
 
-        @FaultSweep(outageMillis = 30_000, quietMillis = 100)
+        @FaultSweep(strict = false, outageMillis = 30_000, quietMillis = 100)
         void aSendSurvivesOneError(TestInfo run) {
             Throwable failure =
                     catchThrowable(() -> template.send("audit", "17").join());

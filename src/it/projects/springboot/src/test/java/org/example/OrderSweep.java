@@ -17,7 +17,7 @@ class OrderSweep {
     @Autowired
     MockBroker kafka;
 
-    @FaultSweep(strict = true)
+    @FaultSweep
     void anOrderIsInvoicedOnce() {
         kafka.topic("orders").produce("17", "two apples");
 

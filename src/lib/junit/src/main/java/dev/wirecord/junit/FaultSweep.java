@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * which is {@linkplain MockBroker#clear cleared} after each run.
  *
  * <pre>
- * &#64;FaultSweep(strict = true)
+ * &#64;FaultSweep
  * void storesEachOrderOnce(MockBroker kafka) {
  *     new OrderService(kafka.address()).place("17");
  *     assertEquals(1, kafka.topic("orders").records().size());
@@ -59,12 +59,12 @@ public @interface FaultSweep {
 
     /**
      * Returns whether the sweep uses every fault and check, including those of later releases, which can fail a test that passes
-     * today. It implies {@link #fatalErrors}, adds rebalances, rolling deployments and the loss of an {@code acks=1} record, and fails if a group stalls
+     * today. A strict sweep implies {@link #fatalErrors}, adds rebalances, rolling deployments and the loss of an {@code acks=1} record, and fails if a group stalls
      * or the assertions cannot have seen a duplicate write. Clients with which the test only feeds or observes the application get
      * no faults. With an {@link OtherMember} parameter, the other member of a rolling deployment also consumes records.
      *
-     * <p>Without this option, a sweep keeps its faults and checks from release to release, and its summary names what
-     * it leaves out. With it, a strict mock with a share group also gets leader moves.
+     * <p>With {@code false}, the sweep is smaller, and can pass an application that loses records. Its summary names what
+     * it leaves out.
      *
      * <p>A group stalls if it kept polling and committed all records in the clean run, but does not do so within 10
      * seconds plus ten quiet periods. That is checked at the first {@code verify} and after the test method. A consumer
@@ -78,7 +78,7 @@ public @interface FaultSweep {
      * of Spring Kafka, Vert.x or SmallRye's Kafka companion that creates a new client in every run. This works for the Java
      * clients in the test's JVM. Name others in {@link #testClients}, or add and read test data with {@link MockBroker#topic}.
      */
-    boolean strict() default false;
+    boolean strict() default true;
 
     /**
      * Returns the {@code client.id} of clients that get no faults, in addition to those that a strict sweep recognizes as the
@@ -104,7 +104,7 @@ public @interface FaultSweep {
     /**
      * Returns whether Produce requests also get errors that producers do not retry, before or after the records are written.
      * They reach the application's error handling with default timeouts. A run passes if the test throws the client's exception,
-     * or an exception caused by it.
+     * or an exception caused by it. A {@link #strict} sweep always has these errors.
      *
      * <p>The Java producer retries for two minutes by default, which hides every retriable fault from the application.
      * When a test throws, its later assertions are skipped. To check an invariant anyway, catch the exception or assert

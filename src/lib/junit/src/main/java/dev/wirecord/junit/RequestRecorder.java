@@ -209,13 +209,9 @@ final class RequestRecorder {
     synchronized Plan plan(FaultSweep sweep, Baseline baseline) {
         List<Fault> possible = new ArrayList<>();
         List<Fault> withoutReplica = new ArrayList<>();
-        // There a leader move causes a redelivery, which sweeps that are not strict have never had to withstand.
-        boolean keepsLeaders = !sweep.strict()
-                && probe.isStrict()
-                && probe.groups().stream().anyMatch(group -> group.type().equals("share"));
         for (Call call : calls) {
             for (FaultKind kind : call.selector().kinds()) {
-                if (kind.isEnabled(sweep) && applies(kind, call) && !(keepsLeaders && kind.movesLeader())) {
+                if (kind.isEnabled(sweep) && applies(kind, call)) {
                     (kind.movesLeader() && !call.canMoveLeader() ? withoutReplica : possible)
                             .add(new Fault(kind, call.selector(), call.number(), call.topic()));
                 }

@@ -126,9 +126,9 @@ final class Summary implements AutoCloseable, ExtensionContext.Store.CloseableRe
                     .append(ClientOrigins.describe(testClients));
         }
         if (!sweep.strict()) {
-            text.append("\n  Left out without strict = true: ")
+            text.append("\n  Left out with strict = false: ")
                     .append(sweep.fatalErrors() ? "" : "fatal errors, ")
-                    .append("rebalances, lost acks=1 records, leader moves on a strict mock with a share group,")
+                    .append("rebalances, lost acks=1 records,")
                     .append(" and the checks for stalled groups and missed duplicates");
         }
         if (!withLateRecords.isEmpty()) {

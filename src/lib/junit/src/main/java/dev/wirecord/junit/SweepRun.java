@@ -63,8 +63,8 @@ abstract class SweepRun
     @Override
     public final OtherMember resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (!sweep.strict()) {
-            throw new ParameterResolutionException("An OtherMember parameter requires @FaultSweep(strict = true),"
-                    + " because only a strict sweep has rolling deployments");
+            throw new ParameterResolutionException("An OtherMember parameter requires a strict sweep,"
+                    + " because only that has rolling deployments. Remove strict = false from @FaultSweep");
         }
         otherMember.enable();
         return otherMember;

@@ -32,11 +32,6 @@ class ClientActivityTest {
         }
 
         @Override
-        public boolean isStrict() {
-            return false;
-        }
-
-        @Override
         public boolean hasConnections() {
             return true;
         }

@@ -15,7 +15,7 @@ class ManualExample {
     @RegisterExtension
     static final MockBrokerExtension MOCK = new MockBrokerExtension(builder -> builder.partitions(3));
 
-    @FaultSweep(strict = true)
+    @FaultSweep
     void storesTheOrderOnce(MockBroker kafka) throws Exception {
         Map<String, Object> config = Map.of("bootstrap.servers", kafka.address(), "enable.idempotence", false);
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {

@@ -5,5 +5,5 @@ import java.lang.annotation.RetentionPolicy;
 
 /** A sweep of a test without background clients, whose result does not depend on the quiet period. */
 @Retention(RetentionPolicy.RUNTIME)
-@FaultSweep(quietMillis = 1)
+@FaultSweep(strict = false, quietMillis = 1)
 @interface QuickSweep {}

@@ -30,7 +30,7 @@ class SharedProducerTest {
         final KafkaProducer<String, String> producer =
                 ApplicationClients.producer(kafka.address(), Map.of("retries", 1));
 
-        @FaultSweep(outageMillis = 30_000, quietMillis = 20)
+        @FaultSweep(strict = false, outageMillis = 30_000, quietMillis = 20)
         @OnlyFaults({"outage (NOT_ENOUGH_REPLICAS)", "retriable error"})
         void test(TestInfo run) throws InterruptedException {
             try {

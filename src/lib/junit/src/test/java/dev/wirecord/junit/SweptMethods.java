@@ -155,7 +155,7 @@ final class SweptMethods {
         listGroups(kafka, "Empty");
     }
 
-    @FaultSweep(maxRuns = 2, outageMillis = 50, quietMillis = 1)
+    @FaultSweep(strict = false, maxRuns = 2, outageMillis = 50, quietMillis = 1)
     void capped(MockBroker kafka) throws InterruptedException {
         kafka.topic("orders").create(1);
         try (KafkaProducer<String, String> producer = Clients.producer(kafka, Map.of())) {
@@ -163,7 +163,7 @@ final class SweptMethods {
         }
     }
 
-    @FaultSweep(outageMillis = 1, quietMillis = 1)
+    @FaultSweep(strict = false, outageMillis = 1, quietMillis = 1)
     void stopsAFollower(MockBroker kafka, TestInfo run) throws InterruptedException {
         assumeTrue(isClean(run) || run.getDisplayName().equals(FaultSweepTest.LEADER_MOVE));
         kafka.topic("orders").create(1).moveLeader(0, 1);

@@ -31,7 +31,6 @@ public final class ClusterProbe implements MockProbe {
 
     private final Instrumentation instrumentation;
 
-    private final boolean isStrict;
     private final Topics topics;
     private final GroupCoordinator groups;
     private final Connections connections;
@@ -39,7 +38,6 @@ public final class ClusterProbe implements MockProbe {
 
     public ClusterProbe(
             Instrumentation instrumentation,
-            boolean isStrict,
             Topics topics,
             GroupCoordinator groups,
             Connections connections,
@@ -47,7 +45,6 @@ public final class ClusterProbe implements MockProbe {
 
         this.instrumentation = instrumentation;
 
-        this.isStrict = isStrict;
         this.topics = topics;
         this.groups = groups;
         this.connections = connections;
@@ -67,11 +64,6 @@ public final class ClusterProbe implements MockProbe {
     @Override
     public void detach() {
         instrumentation.detach();
-    }
-
-    @Override
-    public boolean isStrict() {
-        return isStrict;
     }
 
     @Override

@@ -24,9 +24,6 @@ public interface MockProbe {
     /** Removes the observer and its rules. */
     void detach();
 
-    /** Returns whether the mock is in strict mode. */
-    boolean isStrict();
-
     /** Returns whether any client is connected. */
     boolean hasConnections();
 
