@@ -10,7 +10,6 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,14 +21,6 @@ import java.util.stream.Collectors;
 
 /** All rules of one proxy, server or mock. Thread-safe. */
 public final class Rules {
-
-    /** A request from a caller other than a mock, proxy or server. */
-    private record RecordOnly(Object body) implements RuleInput {
-        @Override
-        public Set<String> names(EntityType type) {
-            throw new IllegalStateException("forTopic and forGroup work only in the rules of a mock, proxy or server");
-        }
-    }
 
     /** Newest first. */
     private final List<Rule<?, ?>> rules = new CopyOnWriteArrayList<>();
@@ -74,28 +65,14 @@ public final class Rules {
 
     /**
      * Returns the decisions of the rules that match a request, newest first. Every rule counts the request; one applies
-     * when its decision is taken from the iterator. A rule that needs a context fails: use {@link #decideWithContext}
-     * for those.
+     * when its decision is taken from the iterator.
      */
-    public Iterator<Decision<Object, Object>> decide(Object request) {
-        return evaluate(request, () -> {
-            throw new IllegalStateException(
-                    "The rule needs a RequestContext: call decideWithContext instead of decide");
-        });
-    }
-
-    /** Evaluates the rules as {@link #decide} does, and passes a context to those that take one. */
-    public Iterator<Decision<Object, Object>> decideWithContext(Object request, RequestContext context) {
-        Objects.requireNonNull(context, "context");
-        return evaluate(request, () -> context);
-    }
-
-    private Iterator<Decision<Object, Object>> evaluate(Object request, Supplier<RequestContext> context) {
-        RuleInput input = request instanceof RuleInput given ? given : new RecordOnly(request);
+    @SuppressWarnings("exports") // only the dispatcher calls this
+    public Iterator<Decision<Object, Object>> decideWithContext(RuleInput input, RequestContext context) {
         Class<?> type = input.body().getClass();
         int resetsBefore = resets.get();
         input.trackReset(() -> resets.get() != resetsBefore);
-        if (request == input && rules.stream().anyMatch(rule -> rule.type() == type && rule.needsTopics())) {
+        if (rules.stream().anyMatch(rule -> rule.type() == type && rule.needsTopics())) {
             // The lookup waits for the broker, which must not hold up the other connections.
             input.names(EntityType.TOPIC_NAME);
         }
@@ -132,8 +109,7 @@ public final class Rules {
         return new Decision<>(Duration.ZERO, new Action.Answer<>(request -> CompletableFuture.failedFuture(thrown)));
     }
 
-    private static Decision<Object, Object> apply(
-            Rule<?, ?> matching, Object request, Supplier<RequestContext> context) {
+    private static Decision<Object, Object> apply(Rule<?, ?> matching, Object request, RequestContext context) {
         @SuppressWarnings(
                 "unchecked") // the rule is for the request's class, and gets nothing but that and its response
         Rule<Object, Object> rule = (Rule<Object, Object>) matching;

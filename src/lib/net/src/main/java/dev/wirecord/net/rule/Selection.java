@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,8 +59,8 @@ final class Selection {
     }
 
     /** Returns whether a request is from the selected client, and has the selected topics and groups. */
-    boolean matches(RuleInput request, Supplier<RequestContext> context) {
-        return (client == null || client.equals(context.get().clientId()))
+    boolean matches(RuleInput request, RequestContext context) {
+        return (client == null || client.equals(context.clientId()))
                 && (groups.isEmpty() || request.names(EntityType.GROUP_ID).containsAll(groups))
                 && (topics.isEmpty() || request.names(EntityType.TOPIC_NAME).containsAll(topics));
     }

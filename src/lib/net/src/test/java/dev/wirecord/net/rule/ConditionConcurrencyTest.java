@@ -38,7 +38,7 @@ class ConditionConcurrencyTest {
     void otherTypesAndTheTestGoOn() {
         assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
             rules.on(Integer.class, String.class).where(request -> request > 0).delay(Duration.ZERO);
-            assertTrue(rules.decide(1).hasNext());
+            assertTrue(Decisions.of(rules, 1).hasNext());
             assertThrows(AssertionError.class, rules::verify);
             rules.reset();
         });
@@ -63,7 +63,7 @@ class ConditionConcurrencyTest {
     }
 
     private Thread decideInBackground(Object request) {
-        Thread thread = new Thread(() -> rules.decide(request));
+        Thread thread = new Thread(() -> Decisions.of(rules, request));
         thread.start();
         return thread;
     }

@@ -106,7 +106,7 @@ class RulesTest {
 
     private Decision<Object, Object> decide(String group) {
         Iterator<Decision<Object, Object>> decisions =
-                rules.decide(new HeartbeatRequestBuilder().groupId(group).build());
+                Decisions.of(rules, new HeartbeatRequestBuilder().groupId(group).build());
         return decisions.hasNext() ? decisions.next() : Decision.pass();
     }
 
