@@ -53,7 +53,7 @@ class HexTest {
     void pastedTextWithARepeatedPieceIsReadOrRejectedBeforeTheDeadline() throws IOException {
         ObjectMapper json = new ObjectMapper();
         List<String> texts = new ArrayList<>();
-        for (String line : Files.readAllLines(Repository.path("src/it/api/released/input-forms.jsonl"))) {
+        for (String line : Files.readAllLines(Repository.path("src/web/views/src/test/resources/input-forms.jsonl"))) {
             texts.add(json.readTree(line).get("text").asText());
         }
         Cases.check(150, each -> {
