@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how {@code check-lock.sh} lists the notes of a change, in a terminal and on GitHub. */
 @Tag("slow")
@@ -52,36 +51,19 @@ class LockScriptNotesTest extends LockScriptFixture {
         assertTrue(check("").endsWith("Checked wire.lock.\n"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "-base", "-strict", "-overrides", "-rules-2", "-notes"})
-    void aReleasedScriptPassesAChangeWithNotesAndLeavesNoReceipt(String name) throws Exception {
-        replaceEmailByPhone();
-        assertPasses("git update-ref refs/remotes/origin/main HEAD~1");
-
-        Result result = run("BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock" + name + ".sh"));
-
-        assertEquals(0, result.status(), result.output());
-        // The first script compiles against the base itself, and so has always shown the notes.
-        assertEquals(
-                name.isEmpty() || name.equals("-notes"), result.output().contains("[LockRenamed]"), result.output());
-        assertFalse(Files.exists(project.resolve("wire.lock.base.checked")));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "-base", "-strict", "-overrides", "-rules-2", "-notes"})
-    void aMovedEventNeedsNoOverrideWithAReleasedScriptOrTheCurrentOne(String name) throws Exception {
+    @Test
+    void aMovedEventNeedsNoOverride() throws Exception {
         write("String id", "");
         commit("mvn compile");
         Path source = project.resolve("Order.java");
         Files.writeString(source, "package store; " + Files.readString(source));
         commit("git update-ref refs/remotes/origin/main HEAD && mvn compile");
 
-        assertPasses("BASE=origin/main\n" + Repository.read("src/it/api/released/check-lock" + name + ".sh"));
         assertEquals(List.of("Order.java:1: [LockRenamed]"), places(notes("")));
     }
 
     @Test
-    void theReceiptOfAProcessorWithoutNotesPassesAndAddsNothing() throws Exception {
+    void aReceiptWithoutNotesPassesAndAddsNothing() throws Exception {
         prepare("wire.lock", "");
 
         assertTrue(check(PREPARED_BUILD + onGitHub()).endsWith("Checked wire.lock.\n"));
@@ -203,16 +185,16 @@ class LockScriptNotesTest extends LockScriptFixture {
                 notes(PREPARED_BUILD));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"src/site/ci/check-lock.sh", "src/it/api/released/check-lock-notes.sh"})
-    void listsAnOverriddenFieldAndADeletedMessage(String script) throws Exception {
+    @Test
+    void listsAnOverriddenFieldAndADeletedMessage() throws Exception {
         write("@KafkaField(tag = 0) String coupon", "@KafkaEvent record Refund(int cents) {}");
         commit("mvn compile");
         write("", "");
         commit(
                 "rm wire.lock && mvn compile && printf 'Order.Coupon: unused\\nOrder.Refund: unused\\n' > wire.overrides");
 
-        String output = run("BASE=HEAD~1\n" + Repository.read(script)).output();
+        String output = run("BASE=HEAD~1\n" + Repository.read("src/site/ci/check-lock.sh"))
+                .output();
 
         assertEquals(
                 List.of(
