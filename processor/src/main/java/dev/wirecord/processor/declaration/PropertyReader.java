@@ -62,8 +62,8 @@ final class PropertyReader {
         for (Signature signature : signatures(field).toList()) {
             List<ExecutableElement> named = methods.getOrDefault(signature, List.of());
             List<VariableElement> claiming = Objects.requireNonNull(claims.get(signature));
-            // If both `active` and `isActive` exist, an accessor belongs to the shorter name. Released tags depend on
-            // annotations yielding to the type's own fields, and released codecs on calls yielding to instance fields.
+            // If both `active` and `isActive` exist, an accessor belongs to the shorter name. Stored values depend on
+            // the order: annotations yield to the type's own fields, and calls yield to instance fields.
             List<VariableElement> shorter = claiming.stream()
                     .filter(other -> name(other).length() < name(field).length())
                     .toList();
