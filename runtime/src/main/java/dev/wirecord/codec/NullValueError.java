@@ -38,7 +38,7 @@ final class NullValueError {
         }
         FieldSchema field = find(message.body(), path);
         if (field == null) {
-            // Codecs of earlier releases name the component, which the schema may not have.
+            // The schema has no field for a TaggedFields component.
             return path.endsWith(Place.TAGGED_FIELDS) ? "use TaggedFields.EMPTY" : "set a value";
         }
         LogicalType type = LogicalType.of(field);

@@ -40,12 +40,6 @@ public final class InvalidValueException extends KafkaCodecException {
         return new InvalidValueException(new ValueText(field, field, "is null; " + advice, null));
     }
 
-    /** Creates an error for a null in a boxed number that is not nullable. Codecs of earlier releases call it. */
-    public static RuntimeException notNullable(String field) {
-        return new InvalidValueException(
-                new ValueText(field, field, "is null, but its @KafkaField has no `nullable`", null));
-    }
-
     /**
      * Creates an error for a null in a field that the caller does not know.
      *

@@ -60,7 +60,7 @@ public final class SchemaPrinter {
     private static String print(MessageSchema message, String firstAboutPrefix) {
         SchemaPrinter printer = new SchemaPrinter(message, /* isForDisplay= */ false);
         printer.nextAboutPrefix = firstAboutPrefix;
-        // Earlier releases would take the attributes in a comment for documentation.
+        // The file format has the attributes only in the first field's marker, and not in a comment.
         printer.message(message, MessageAbout.withAttributes(message.about(), List.of()));
         return printer.out.toString();
     }

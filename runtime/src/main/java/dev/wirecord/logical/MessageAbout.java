@@ -42,7 +42,7 @@ public final class MessageAbout {
     }
 
     /**
-     * Replaces the attributes. They precede the other markers, which earlier releases expect at the end.
+     * Replaces the attributes. They precede the other markers, which are parsed from the end of the text.
      *
      * @param attributes words without spaces and brackets
      */
@@ -60,7 +60,7 @@ public final class MessageAbout {
         return about.endsWith(EVENT);
     }
 
-    /** Returns the draft version, or {@link Versions#NONE}; empty if the text has no marker, as in earlier releases. */
+    /** Returns the draft version, or {@link Versions#NONE}; empty if the text has no marker, which a schema file can lack. */
     public static Optional<Versions> draft(String about) {
         return draftAtEnd(withoutLastMarker(about, isEvent(about)));
     }

@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The facts of a field's Java declaration besides its type. These are attributes of the field's {@link Marker}, which the
- * parsers of earlier releases ignore.
+ * The facts of a field's Java declaration besides its type. These are attributes of the field's {@link Marker}.
  *
  * @param isRetired whether the record has no component for the field, so that codecs never write a value for it
  * @param component the name of the component if the field's JSON name differs from it, and otherwise empty

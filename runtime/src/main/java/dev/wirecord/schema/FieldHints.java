@@ -26,11 +26,6 @@ public final class FieldHints {
         return !enumNames(field).isEmpty();
     }
 
-    /** Returns a value of an enum field: the preferred code if listed, else the explicit default, else the lowest code. */
-    public static Object enumCode(FieldSchema field, int preferred) {
-        return ValidValues.constant(field, preferred);
-    }
-
     /** Checks whether the field is a {@code KafkaError} or an array of them. */
     public static boolean isKafkaError(FieldSchema field) {
         return LogicalType.is(field, Kind.ERROR_CODE);

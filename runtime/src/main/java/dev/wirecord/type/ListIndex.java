@@ -60,8 +60,7 @@ public abstract class ListIndex<K, E> {
     }
 
     /**
-     * Returns the serialization proxy of a generated index. This class is not {@link Serializable} itself, so that the
-     * indexes of earlier releases still compile without warnings.
+     * Returns the serialization proxy of a generated index. Only the generated subclass is {@link Serializable}.
      */
     protected Object writeReplace() {
         return new Serialized(getClass(), elements);

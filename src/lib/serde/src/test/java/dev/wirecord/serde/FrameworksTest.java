@@ -77,6 +77,15 @@ class FrameworksTest {
         assertEquals(NOTED, OrderCodec.INSTANCE.decodeWithVersion(serializer.serialize("orders-dlt", NOTED)));
     }
 
+    @Test
+    void aSingleVersionDoesNotApplyToDeadLetters() {
+        WirecordSerializer<Object> single = new WirecordSerializer<>();
+        single.configure(Map.of("wirecord.value.class", Order.class.getName(), "wirecord.value.version", "0"), false);
+
+        assertThrows(SerializationException.class, () -> single.serialize("orders", NOTED));
+        assertEquals(NOTED, OrderCodec.INSTANCE.decodeWithVersion(single.serialize("orders-dlt", NOTED)));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"errors", "error.orders", "dead-letter-topic-", "shop-retry"})
     void anyOtherUnmappedTopicIsAnError(String topic) {

@@ -183,7 +183,7 @@ final class RandomMessages {
 
     private List<Object> array(FieldSchema field, FieldType element) {
         boolean isDistinct = ElementKeys.mustBeDistinct(field);
-        // Duplicates are rare, because the schemas of older codecs do not mark sets.
+        // Duplicates are rare, because an adapter or a constructor may remove or reject them.
         boolean allowsDuplicates = !isDistinct && edgeCases && chance.permille(100);
         Set<Object> keys = new HashSet<>();
         List<Object> elements = new ArrayList<>();

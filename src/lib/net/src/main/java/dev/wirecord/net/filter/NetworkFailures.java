@@ -15,8 +15,7 @@ import javax.net.ssl.SSLException;
 
 /**
  * Recognizes that user code could not reach a service such as a key store, which says nothing about the request. Other
- * IOExceptions do not count, because parsers throw them for invalid records. Released programs rely on this list; do not extend
- * it, since {@link OutageException} covers every other case.
+ * IOExceptions do not count, because parsers throw them for invalid records. {@link OutageException} covers every other case.
  */
 final class NetworkFailures {
 

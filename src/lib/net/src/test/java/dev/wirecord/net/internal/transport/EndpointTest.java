@@ -74,7 +74,7 @@ class EndpointTest {
     }
 
     @Test
-    void acceptsWhatEarlierReleasesAccepted() {
+    void acceptsInternationalNamesAndZoneIds() {
         assertEquals(new Endpoint("bücher", 9092), Endpoint.parse("bücher:+9092"));
         assertEquals(new Endpoint("fe80::1%br+0", 1), Endpoint.parse("[fe80::1%br+0]:1"));
     }
