@@ -43,7 +43,7 @@ class FrameworksTest {
             "orders:" + Order.class.getName() + ":0-0, payments:" + Payment.class.getName();
 
     private final List<String> warnings = new CopyOnWriteArrayList<>();
-    private final WirecordSerializer<Object> serializer = new WirecordSerializer<>();
+    private WirecordSerializer<Object> serializer = new WirecordSerializer<>();
 
     @BeforeEach
     void configure() {
@@ -151,6 +151,7 @@ class FrameworksTest {
     void aReloadedClassHasItsOwnCodecAndItsLoaderIsNotKept(@TempDir Path directory) throws Exception {
         Class<?> base =
                 Generation.compile(directory.resolve("base"), "News", "@KafkaEvent public record News(byte id) {}");
+        serializer = new WirecordSerializer<>();
         serializer.configure(Map.of("wirecord.value.class", base), false);
 
         Reference<ClassLoader> restart = sendReloaded(directory.resolve("restart"));

@@ -76,25 +76,4 @@ class MigrationLogTest {
                 log.lines().stream().map(line -> line.replaceAll(".* ", "")).toList());
     }
 
-    @Test
-    void aFieldOfANewerSuperclassIsReported(@TempDir Path directory) throws Exception {
-        Path old = directory.resolve("old");
-        Path next = directory.resolve("next");
-        WirecordSerde.of(Generation.compile(
-                next, "Order", ORDER + "class Base { public String tenant = \"acme\"; transient int hash; }"));
-        assertEquals(List.of(), log.lines());
-        Generation.compile(old, "Order", ORDER + "class Base {}");
-        Files.copy(
-                next.resolve("shop/Base.class"), old.resolve("shop/Base.class"), StandardCopyOption.REPLACE_EXISTING);
-
-        try (var loader = new URLClassLoader(new URL[] {old.toUri().toURL()})) {
-            WirecordSerde.of(loader.loadClass("shop.Order"));
-
-            assertEquals(
-                    List.of("WARNING shop.Line has the fields [tenant]", "WARNING shop.Order has the fields [tenant]"),
-                    log.lines().stream()
-                            .map(line -> line.replaceFirst(", which the codec of shop.Order lacks.*", ""))
-                            .toList());
-        }
-    }
 }

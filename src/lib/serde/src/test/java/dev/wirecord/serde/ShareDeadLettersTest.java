@@ -102,8 +102,13 @@ class ShareDeadLettersTest {
     /** Consumers enable the type header first, so the writer of a derived event may not add it yet. */
     @ParameterizedTest
     @ValueSource(strings = {"dlq.billing", "dlq.reports"})
-    void brokersHeaderNeverOverridesTheDefaultClass(String topic) {
+    void brokersHeaderNeverOverridesTheClassOfAListedTopic(String topic) {
         configs.put(TYPE_HEADER, true);
+        assertThrows(
+                SerializationException.class,
+                () -> deserializer().deserialize(topic, rejectedIn("invoices"), REPORT_BYTES));
+
+        listAsReports(topic);
 
         assertEquals(REPORT, deserializer().deserialize(topic, rejectedIn("invoices"), REPORT_BYTES));
     }
@@ -144,11 +149,19 @@ class ShareDeadLettersTest {
         assertEquals(REPORT, deserializer().deserialize(topic, rejectedIn("invoices"), REPORT_BYTES));
     }
 
+    /** Follows the advice for a topic whose records are not dead letters. */
+    private void listAsReports(String topic) {
+        configs.put(TOPICS, configs.get(TOPICS) + ", " + topic + ":" + Report.class.getName());
+    }
+
     /** The application turns each dead letter into a report, to which Kafka Streams copies the broker's headers. */
     @ParameterizedTest
     @CsvSource({"dlq.reports, false", "dlq.reports, true", "dlq.invoices, false", "reports, false"})
     void eventDerivedFromADeadLetterKeepsItsClass(String output, boolean usesTypeHeader, @TempDir Path state) {
         configs.put(TYPE_HEADER, usesTypeHeader);
+        if (output.startsWith("dlq.") && !usesTypeHeader) {
+            listAsReports(output);
+        }
         Properties properties = new Properties();
         properties.putAll(configs);
         properties.putAll(Map.of(
@@ -218,23 +231,20 @@ class ShareDeadLettersTest {
     }
 
     @Test
-    void ambiguousTopicIsLoggedOnce() {
+    void aDeadLetterOfAnotherEventIsNotReadAsTheDefaultClass() {
         WirecordDeserializer<Object> deserializer = deserializer();
 
-        try (CapturedLog log = new CapturedLog(WirecordSerde.class)) {
-            assertEquals(REPORT, deserializer.deserialize("dlq.all", rejectedIn("reports"), REPORT_BYTES));
-            assertEquals(List.of(), log.lines());
-            assertEquals(REPORT, deserializer.deserialize("dlq.all", rejectedIn("invoices"), REPORT_BYTES));
-            assertEquals(REPORT, deserializer.deserialize("dlq.all", rejectedIn("invoices"), REPORT_BYTES));
-
-            assertEquals(
-                    List.of("WARNING A record of topic dlq.all is read as " + Report.class.getName()
-                            + ", but its header __dlq.errors.topic names invoices, whose class is "
-                            + Invoice.class.getName() + ". If dlq.all holds the dead letters of a share group, list all"
-                            + " other topics in wirecord.value.topics, and remove wirecord.value.class. Otherwise add"
-                            + " dlq.all to wirecord.value.topics. This is logged once for each topic"),
-                    log.lines());
-        }
+        assertEquals(REPORT, deserializer.deserialize("dlq.all", rejectedIn("reports"), REPORT_BYTES));
+        assertEquals(
+                "Failed to deserialize data from topic dlq.all: the record would be read as " + Report.class.getName()
+                        + ", but its header __dlq.errors.topic names invoices, whose class is "
+                        + Invoice.class.getName() + ". If dlq.all holds the dead letters of a share group, list all"
+                        + " other topics in wirecord.value.topics, and remove wirecord.value.class. Otherwise add"
+                        + " dlq.all to wirecord.value.topics",
+                assertThrows(
+                                SerializationException.class,
+                                () -> deserializer.deserialize("dlq.all", rejectedIn("invoices"), REPORT_BYTES))
+                        .getMessage());
     }
 
     @Test

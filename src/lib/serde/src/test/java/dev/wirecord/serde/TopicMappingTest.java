@@ -55,10 +55,12 @@ class TopicMappingTest {
             "wirecord.value.topics",
             "cancellations:" + Cancelled.class.getName() + ", shop.invoices : " + Invoiced.class.getName()
                     + ",\n payments:" + Payment.class.getName()));
-    private final WirecordSerializer<Object> serializer = new WirecordSerializer<>();
-    private final WirecordDeserializer<Object> deserializer = new WirecordDeserializer<>();
+    private WirecordSerializer<Object> serializer = new WirecordSerializer<>();
+    private WirecordDeserializer<Object> deserializer = new WirecordDeserializer<>();
 
     private void configure() {
+        serializer = new WirecordSerializer<>();
+        deserializer = new WirecordDeserializer<>();
         serializer.configure(configs, false);
         deserializer.configure(configs, false);
     }

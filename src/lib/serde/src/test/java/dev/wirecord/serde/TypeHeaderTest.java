@@ -1,5 +1,6 @@
 package dev.wirecord.serde;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -158,31 +159,24 @@ class TypeHeaderTest {
                 () -> deserializer().deserialize("later", headers, bytes), "ambiguous", Elsewhere.Sale.class.getName());
     }
 
-    private List<String> warningsOfConfigure() {
-        try (CapturedLog log = new CapturedLog(WirecordSerde.class)) {
-            deserializer().close();
-            return log.lines();
-        }
-    }
-
     @Test
-    void aDefaultClassWithTheNameOfAnotherEventGetsAWarning() {
+    void aDefaultClassWithTheNameOfAnotherEventIsRejected() {
         configs.put("wirecord.value.class", Sale.class);
-        assertEquals(List.of(), warningsOfConfigure());
+        assertDoesNotThrow(() -> deserializer());
 
         String other = Elsewhere.Sale.class.getName();
         configs.put("wirecord.value.class", other);
         assertEquals(
-                List.of("WARNING The type header cannot show whether a value is Sale (" + other + ") or Sale ("
+                "The type header cannot show whether a value is Sale (" + other + ") or Sale ("
                         + Sale.class.getName()
-                        + "). In an unlisted topic, such as a shared dead letter topic, each is read as "
+                        + "). In an unlisted topic, such as a shared dead letter topic, each would be read as "
                         + other + ". Give each class its own topics, list them in wirecord.value.topics, and remove"
-                        + " wirecord.value.class"),
-                warningsOfConfigure());
+                        + " wirecord.value.class",
+                assertThrows(ConfigException.class, () -> deserializer()).getMessage());
 
         configs.remove("wirecord.value.class");
         configs.put("wirecord.value.topics", "sales:" + Sale.class.getName() + ", other:" + other);
-        assertEquals(List.of(), warningsOfConfigure());
+        assertDoesNotThrow(() -> deserializer());
         Map.of("sales-dlt", SALE, "other-dlt", new Elsewhere.Sale("web")).forEach((topic, value) -> {
             Headers headers = typed();
             byte[] bytes = serializer().serialize(topic, headers, value);
@@ -191,7 +185,7 @@ class TypeHeaderTest {
     }
 
     @Test
-    void aCopyAsTheDefaultClassGetsNoWarning(@TempDir Path directory) throws Exception {
+    void aCopyAsTheDefaultClassIsAccepted(@TempDir Path directory) throws Exception {
         Files.writeString(
                 directory.resolve("Sale.json"),
                 SchemaPrinter.print(CodecRegistry.codecOf(Sale.class).schema()));
@@ -203,7 +197,7 @@ class TypeHeaderTest {
                         "@KafkaEvent(byName = true, copyOf = \"Sale.json\") public record Sold(String id) {}",
                         "-Awirecord.schemas=" + directory));
 
-        assertEquals(List.of(), warningsOfConfigure());
+        assertDoesNotThrow(() -> deserializer());
     }
 
     @Test
