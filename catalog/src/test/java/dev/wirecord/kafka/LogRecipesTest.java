@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.kafka.group.LegacyOffsetCommitKeyCodec;
 import dev.wirecord.kafka.group.OffsetCommitKeyCodec;
 import dev.wirecord.kafka.metadata.UnfenceBrokerRecordCodec;
 import dev.wirecord.support.Page;
@@ -151,6 +152,29 @@ class LogRecipesTest {
                                 UnsupportedVersionException.class,
                                 () -> OffsetCommitKeyCodec.INSTANCE.decodeWithVersion(KEY))
                         .getMessage());
+    }
+
+    @Test
+    void keyIsNotWrittenWithItsVersionButStillReadWithIt() {
+        assertEquals(
+                "OffsetCommitKey is a coordinator's key, so Kafka would read its version prefix 0 as the type id of another"
+                        + " record. For Kafka's own topics, write the int16 1, and then the bytes of at(0).encode(..). For a"
+                        + " topic or store that already has such keys with their version, write the int16 0 instead",
+                assertThrows(
+                                UnsupportedOperationException.class,
+                                () -> OffsetCommitKeyCodec.INSTANCE.encodeWithVersion(
+                                        OffsetCommitKeyCodec.INSTANCE
+                                                .recordType()
+                                                .cast(PARTITION),
+                                        0))
+                        .getMessage());
+
+        byte[] stored = KEY.clone();
+        stored[1] = 0;
+        assertEquals(PARTITION, OffsetCommitKeyCodec.INSTANCE.decodeWithVersion(stored));
+        // This record's type id is 0.
+        var legacy = LegacyOffsetCommitKeyCodec.INSTANCE;
+        assertArrayEquals(stored, legacy.encodeWithVersion(legacy.decodeWithVersion(stored), 0));
     }
 
     @ParameterizedTest
