@@ -223,31 +223,15 @@ class PrefixedValuesTest {
     }
 
     @Test
-    void fieldsOfANewerWriterAreKeptOrReported() {
+    void fieldsOfANewerWriterAreKept() {
         byte[] newer = bytes(Arrays.copyOf(SALE, SALE.length - 1), new byte[] {1, 5, 1, 42});
 
-        assertContains(decode(newer, "").expect(0).err(), "unknown tagged fields", "--readable");
+        assertEquals(hexLine(newer), encode(decode(newer, "").expect(0).out(), "").expect(0).out());
         assertEquals(
                 hexLine(newer),
                 encode(decode(newer, "--readable").expect(0).out(), "")
                         .expect(0)
                         .out());
-    }
-
-    @Test
-    void onlyTheFirstValueWithUnknownTagsIsReported() {
-        byte[] newer = bytes(Arrays.copyOf(SALE, SALE.length - 1), new byte[] {1, 5, 1, 42});
-        String lookalike = encode(SALE_JSON.replace("cake", "_unknownTaggedFields"), "")
-                .expect(0)
-                .out();
-
-        assertEquals(
-                List.of("not in the JSON: unknown tagged fields, first in value 2; --readable keeps them"),
-                decode(bytes(lookalike, hexLine(newer), hexLine(newer)), "")
-                        .expect(0)
-                        .err()
-                        .lines()
-                        .toList());
     }
 
     @Test

@@ -49,8 +49,8 @@ public final class SchemaJson {
     }
 
     /**
-     * Converts a stored value to one line of JSON. Readable JSON with unknown tagged fields also has the member
-     * {@code _version}, unless that would be the lowest version or the schema is from an earlier Wirecord release.
+     * Converts a stored value to one line of JSON. JSON with unknown tagged fields also has the member
+     * {@code _version}, unless that would be the lowest version or the schema file lacks the marker for drafts.
      *
      * <p>Retired fields are shown, although {@code fromJson} does not write their values. An invalid time or decimal is
      * shown in its default form.

@@ -204,9 +204,9 @@ class JavaTypesTest {
     }
 
     @Test
-    void unknownCaseIsDroppedAndCannotBeReadBack() {
-        assertEquals(
-                json("{'payment':{}}"), WirecordJson.of(Bill.class).toJson(new Bill(new Payment.Other(UNKNOWN)), 0));
+    void unknownCaseSurvives() {
+        assertConverts(
+                Bill.class, new Bill(new Payment.Other(UNKNOWN)), "{'payment':{'_unknownTaggedFields':{'9':'AQA='}}}");
         assertRejects("payment", "case", () -> read(Bill.class, "{'payment':{}}"));
     }
 
@@ -220,9 +220,11 @@ class JavaTypesTest {
     }
 
     @Test
-    void omitsDefaultUnknownAndRetiredTags() {
+    void omitsDefaultAndRetiredTagsButKeepsUnknownOnes() {
         assertConverts(Tip.class, new Tip(0, TaggedFields.EMPTY), "{}");
-        assertEquals(json("{'cents':3}"), WirecordJson.of(Tip.class).toJson(new Tip(3, UNKNOWN), 0));
+        assertEquals(
+                json("{'cents':3,'_unknownTaggedFields':{'9':'AQA='}}"),
+                WirecordJson.of(Tip.class).toJson(new Tip(3, UNKNOWN), 0));
         assertEquals(new Tip(3, TaggedFields.EMPTY), read(Tip.class, "{'discount':50,'cents':3}"));
     }
 

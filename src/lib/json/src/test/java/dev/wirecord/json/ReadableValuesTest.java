@@ -231,7 +231,7 @@ class ReadableValuesTest {
                         new TaggedField(300, ByteBuffer.allocate(0))),
                 value.unknown());
         assertEquals(json, readable.toJson(value, 0));
-        assertEquals("{}", wire.toJson(value, 0));
+        assertEquals(json, wire.toJson(value, 0));
         for (String invalid : List.of("{'15':''}", "{'-1':''}", "{'2147483648':''}", "{'16':'!'}", "[]")) {
             String path =
                     failure(member("_unknownTaggedFields", invalid)).fieldPath().orElseThrow();

@@ -15,8 +15,11 @@ final class Decoding {
     /** The array of the input, whose indexes are its offsets. */
     final byte[] array;
 
-    /** Whether there was an unknown tagged field. Only readable JSON has it. */
+    /** Whether there was an unknown tagged field. */
     boolean hasUnknownTags;
+
+    /** Whether the text omits unknown tagged fields. The result is only for comparisons. */
+    boolean dropsUnknownTags;
 
     /** Whether values that a codec reads as equal get the same text. The result is only for comparisons. */
     boolean isCanonical;

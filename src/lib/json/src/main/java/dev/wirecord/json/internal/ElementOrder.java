@@ -78,6 +78,7 @@ final class ElementOrder {
     private void requireDistinctValues(Form form, byte[] bytes, List<Element> elements) {
         Decoding decoding = new Decoding(bytes, ValueLimits.NO_COUNT_LIMITS, style, new char[0]);
         decoding.isCanonical = true;
+        decoding.dropsUnknownTags = style == JsonStyle.WIRE;
         Set<String> values = new HashSet<>();
         for (Element element : elements) {
             decoding.in.moveTo(element.from());
