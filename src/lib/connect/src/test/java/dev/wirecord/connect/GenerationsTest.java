@@ -55,11 +55,10 @@ class GenerationsTest {
     record Shift(OpenEnum<DayOfWeek> day) {}
 
     @Test
-    void aNewTagRaisesTheSchemaVersionOnlyWithTheConfig() {
+    void aNewTagRaisesTheSchemaVersion() {
         List<Record> carts = List.of(new Cart(List.of()), new TaggedCart(List.of()), new VersionedCart(1));
 
-        assertEquals(List.of(1, 1, 2), schemaVersions(carts));
-        assertEquals(List.of(10_000, 10_001, 20_000), schemaVersions(carts, "schema.version.counts.tags", "true"));
+        assertEquals(List.of(10_000, 10_001, 20_000), schemaVersions(carts));
     }
 
     private static List<Integer> schemaVersions(List<Record> values, String... configs) {

@@ -79,10 +79,9 @@ class SinkPitfallsTest {
     }
 
     private static <T> Struct projectOntoOriginal(MessageCodec<T> codec, T value) {
-        String[] configs = {"schema.version.counts.tags", "true"};
-        Schema original = toConnect(SinkPitfallsTest_OriginalCodec.INSTANCE, new Original(""), configs)
+        Schema original = toConnect(SinkPitfallsTest_OriginalCodec.INSTANCE, new Original(""))
                 .schema();
-        SchemaAndValue data = toConnect(codec, value, configs);
+        SchemaAndValue data = toConnect(codec, value);
         assertEquals(original.version(), data.schema().version());
         return (Struct) SchemaProjector.project(data.schema(), data.value(), original);
     }

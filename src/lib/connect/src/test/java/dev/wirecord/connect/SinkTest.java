@@ -259,7 +259,7 @@ class SinkTest {
         assertEquals(
                 Schema.OPTIONAL_INT32_SCHEMA, old.schema().field("priority").schema());
         assertFalse(old.schema().field("customer").schema().isOptional());
-        assertEquals(1, old.schema().version());
+        assertEquals(10_001, old.schema().version());
     }
 
     @Test

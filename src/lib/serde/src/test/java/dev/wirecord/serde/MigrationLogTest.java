@@ -4,17 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.annotation.KafkaEvent;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a serde logs about its fallback, and about fields that its codec lacks. */
 class MigrationLogTest {
@@ -75,5 +69,4 @@ class MigrationLogTest {
                 List.of("1", "3"),
                 log.lines().stream().map(line -> line.replaceAll(".* ", "")).toList());
     }
-
 }
