@@ -13,7 +13,7 @@ import java.util.List;
  * @param topics the topics
  */
 @KafkaMessage(apiKey = 905, type = MessageType.RESPONSE, versions = "0-3", flexible = "2+")
-public record DescribeQuotaResponse(@KafkaField(versions = "1+") int throttleTimeMs, List<Topic> topics) {
+public record DescribeQuotaResponse(@KafkaField(versions = "1+", ignorable = false) int throttleTimeMs, List<Topic> topics) {
 
     /**
      * A topic.
@@ -31,7 +31,7 @@ public record DescribeQuotaResponse(@KafkaField(versions = "1+") int throttleTim
      * @param limit bytes in each second
      * @param range where the limit holds
      */
-    public record Partition(int index, @KafkaField(versions = "3+", defaultValue = "-1") long limit, Range range) {}
+    public record Partition(int index, @KafkaField(versions = "3+", defaultValue = "-1", ignorable = false) long limit, Range range) {}
 
     /**
      * A range of offsets.

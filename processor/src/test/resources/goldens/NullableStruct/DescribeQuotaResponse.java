@@ -15,7 +15,7 @@ import dev.wirecord.annotation.MessageType;
 public record DescribeQuotaResponse(
         @KafkaField(nullable = "0+") Quota quota,
         @KafkaField(nullable = "1+") Quota former,
-        @KafkaField(versions = "1+", nullable = "1+") Quota limit) {
+        @KafkaField(versions = "1+", nullable = "1+", ignorable = false) Quota limit) {
 
     /**
      * A quota.

@@ -23,15 +23,15 @@ import java.util.UUID;
 @KafkaMessage(apiKey = 908, type = MessageType.RESPONSE, versions = "0-2", flexible = "1+")
 public record DescribeQuotaResponse(
         short errorCode,
-        @KafkaField(versions = "1+", tag = 0, nullable = "1+", defaultValue = "null") String message,
-        @KafkaField(versions = "1+", tag = 2, defaultValue = "-1") long limit,
-        @KafkaField(versions = "1+", tag = 1) boolean exceeded,
-        @KafkaField(versions = "1+", tag = 3, nullable = "1+") List<String> topics,
-        @KafkaField(versions = "1+", tag = 4, nullable = "1+", defaultValue = "null") Broker leader,
-        @KafkaField(versions = "1+", tag = 5) Broker origin,
-        @KafkaField(versions = "1+", tag = 6) int[] history,
+        @KafkaField(versions = "1+", tag = 0, nullable = "1+", defaultValue = "null", ignorable = false) String message,
+        @KafkaField(versions = "1+", tag = 2, defaultValue = "-1", ignorable = false) long limit,
+        @KafkaField(versions = "1+", tag = 1, ignorable = false) boolean exceeded,
+        @KafkaField(versions = "1+", tag = 3, nullable = "1+", ignorable = false) List<String> topics,
+        @KafkaField(versions = "1+", tag = 4, nullable = "1+", defaultValue = "null", ignorable = false) Broker leader,
+        @KafkaField(versions = "1+", tag = 5, ignorable = false) Broker origin,
+        @KafkaField(versions = "1+", tag = 6, ignorable = false) int[] history,
         @KafkaField(versions = "1+", tag = 7, ignorable = true) UUID id,
-        @KafkaField(versions = "2+", tag = 8) String late) {
+        @KafkaField(versions = "2+", tag = 8, ignorable = false) String late) {
 
     /**
      * A broker.
@@ -39,5 +39,5 @@ public record DescribeQuotaResponse(
      * @param id the broker's id
      * @param rack the broker's rack
      */
-    public record Broker(@KafkaField(defaultValue = "-1") int id, @KafkaField(versions = "1+", tag = 0) String rack) {}
+    public record Broker(@KafkaField(defaultValue = "-1") int id, @KafkaField(versions = "1+", tag = 0, ignorable = false) String rack) {}
 }

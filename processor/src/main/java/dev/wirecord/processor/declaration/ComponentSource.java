@@ -67,6 +67,10 @@ public final class ComponentSource {
         return attributes.containsKey(attribute);
     }
 
+    public boolean isIgnorable() {
+        return "true".equals(attributes.get("ignorable"));
+    }
+
     /** Returns a copy with an attribute whose value is a Java expression. */
     public ComponentSource with(String attribute, Object expression) {
         ComponentSource copy = new ComponentSource(attributes, type, name);

@@ -17,13 +17,37 @@ import java.util.function.BiPredicate;
 record FieldPair(FieldDeclaration declaration, LockedField now, LockedField locked) {
 
     /**
+     * Pairs the fields of a struct that exist in its locked versions with their lines in the lock.
+     *
+     * @param now the fields as {@code struct} has them, one for each
+     * @param locked the locked fields, of which those without a partner are left in the list
+     * @param around the locked versions in which the struct occurs
+     */
+    static List<FieldPair> match(
+            StructDeclaration struct,
+            List<LockedField> now,
+            List<LockedField> locked,
+            Versions around,
+            LockedMessage block) {
+        List<FieldDeclaration> fields = struct.fields();
+        List<FieldPair> unpaired = new ArrayList<>();
+        for (int i = 0; i < now.size(); i++) {
+            FieldDeclaration field = fields.get(i);
+            now.get(i).within(around).ifPresent(clipped -> unpaired.add(new FieldPair(field, clipped, null)));
+        }
+        return block.isByName(struct)
+                ? matchByTag(unpaired, locked)
+                : matchByName(unpaired, locked, struct, block.flexible().intersect(around));
+    }
+
+    /**
      * Finds what belongs together, by name; of the rest those are one field renamed whose bytes and position are the same.
      *
      * @param unpaired the pairs without a locked side
      * @param locked the locked fields, of which those without a partner are left in the list
      * @param flexible the locked flexible versions of the message in which the struct occurs
      */
-    static List<FieldPair> match(
+    private static List<FieldPair> matchByName(
             List<FieldPair> unpaired, List<LockedField> locked, StructDeclaration struct, Versions flexible) {
         List<LockedField> all = List.copyOf(locked);
         BiPredicate<FieldPair, LockedField> name =
@@ -48,8 +72,8 @@ record FieldPair(FieldDeclaration declaration, LockedField now, LockedField lock
         return pairs;
     }
 
-    /** Matches like {@link #match}, but in an event by name, where the tag identifies a field. */
-    static List<FieldPair> matchByTag(List<FieldPair> unpaired, List<LockedField> locked) {
+    /** Matches like {@link #matchByName}, but in an event by name, where the tag identifies a field. */
+    private static List<FieldPair> matchByTag(List<FieldPair> unpaired, List<LockedField> locked) {
         return match(
                 match(unpaired, locked, (pair, field) -> pair.now.tag() == field.tag()),
                 locked,

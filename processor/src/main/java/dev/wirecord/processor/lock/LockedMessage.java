@@ -1,5 +1,6 @@
 package dev.wirecord.processor.lock;
 
+import dev.wirecord.processor.declaration.StructDeclaration;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
@@ -59,6 +60,11 @@ record LockedMessage(
 
     boolean isByName() {
         return api.equals(EVENT_BY_NAME);
+    }
+
+    /** Returns whether the fields of a struct in this message are identified by name. */
+    boolean isByName(StructDeclaration struct) {
+        return isByName() && !struct.synthetic() && !struct.isSealedEvent();
     }
 
     boolean isRequest() {

@@ -76,7 +76,7 @@ final class SecondFieldAdvice {
         String readFlag = "Read " + old + " only when " + flag.name() + " is false";
         if (gainsNull && differsOnlyInNull(locked, now)) {
             return addFlag + next.raise() + ". Set " + flag.name() + " in place of null. "
-                    + (flag.has("ignorable") ? keepSetting(old) + ". " : "") + readFlag;
+                    + (flag.isIgnorable() ? keepSetting(old) + ". " : "") + readFlag;
         }
         String name = secondName(old, site.owner().declaration());
         ComponentSource second = next.start(
@@ -85,7 +85,7 @@ final class SecondFieldAdvice {
                         .withName(name),
                 site.owner());
         return "add " + site.code(second) + next.raise() + ". "
-                + (second.has("ignorable")
+                + (second.isIgnorable()
                         ? keepSetting(old)
                         : "Set " + name + " only for values that " + old + " cannot hold")
                 + ". Read " + old + " when " + name + " has its default, because released programs set only " + old

@@ -20,7 +20,7 @@ final class EditedOrder {
         DATA("@KafkaMessage(type = MessageType.DATA, flexible = '0+', versions = '%s')"),
         CLASSIC("@KafkaMessage(type = MessageType.DATA, versions = '%s')"),
         REQUEST(
-                "@KafkaMessage(type = MessageType.REQUEST, apiKey = 1100, name = 'OrderRequest', flexible = '0+', versions = '%s')"),
+                "@KafkaMessage(type = MessageType.REQUEST, apiKey = 1100, name = 'OrderRequest', flexible = '0+', adapters = MillisInstant.class, versions = '%s')"),
         RESPONSE("@KafkaMessage(type = MessageType.RESPONSE, apiKey = 7, flexible = '2+', versions = '%s')");
 
         private final String annotation;

@@ -40,7 +40,7 @@ class EndedFieldsTest extends OrderFixture {
 
         Files.delete(lock());
         MessageCodec<Object> response = release(withAnnotation(
-                "@KafkaMessage(type = MessageType.RESPONSE, apiKey = 7, versions = '0-1')",
+                "@KafkaMessage(type = MessageType.RESPONSE, apiKey = 7, versions = '0-1', flexible = '1+')",
                 "@(versions = '0', ignorable = true) String a",
                 ""));
         assertThrows(InvalidValueException.class, () -> write(response, create(response, new Object[1]), 0));

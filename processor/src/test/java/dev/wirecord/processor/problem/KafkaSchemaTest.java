@@ -348,8 +348,8 @@ class KafkaSchemaTest {
             10 | OffsetResponse                  |
             """)
     void formerNameAllowsOnlyThePrefixKafka(int key, String name, String original) throws IOException {
-        String log =
-                compile(file("@KafkaMessage(type = MessageType.RESPONSE, versions = '1', apiKey = %d) record %s() {}"
+        String log = compile(file(
+                "@KafkaMessage(type = MessageType.RESPONSE, versions = '1', flexible = 'none', apiKey = %d) record %s() {}"
                         .formatted(key, name)));
 
         assertEquals(original == null ? List.of() : List.of(original), Page.matches("Kafka's (\\w+) v1", log));

@@ -17,7 +17,7 @@ public record ReserveStockResponse(
         short errorCode,
         List<Reservation> reservations,
 
-        @KafkaField(versions = "1+", nullable = "1+", defaultValue = "null")
+        @KafkaField(versions = "1+", nullable = "1+", defaultValue = "null", ignorable = false)
         Shelf shelf) {
 
     /**
@@ -35,5 +35,6 @@ public record ReserveStockResponse(
      * @param level the level above the floor
      */
     public record Shelf(
-            String aisle, @KafkaField(versions = "2+") short level) {}
+            String aisle,
+            @KafkaField(versions = "2+", ignorable = false) short level) {}
 }

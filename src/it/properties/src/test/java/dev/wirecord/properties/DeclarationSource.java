@@ -181,7 +181,10 @@ final class DeclarationSource {
         }
         return "@KafkaMessage(type = MessageType.%s, versions = \"%s\", flexible = \"%s\"%s)\n"
                 .formatted(
-                        declaration.apiKey() < 0 ? "DATA" : "REQUEST, apiKey = " + declaration.apiKey(),
+                        declaration.apiKey() < 0
+                                ? "DATA"
+                                : "REQUEST, adapters = dev.wirecord.type.MillisInstant.class, apiKey = "
+                                        + declaration.apiKey(),
                         declaration.versions(),
                         declaration.flexible(),
                         draft);
