@@ -138,6 +138,7 @@ public final class Exchange {
     /**
      * Decodes a response to this request.
      *
+     * @throws CallFailedException if the server has failed a call of a custom API
      * @throws dev.wirecord.error.KafkaCodecException as {@link Frames#decodeResponse} does
      */
     public ResponseFrame<?> response(Frames frames, ByteBuffer response) {

@@ -5,6 +5,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.frame.FailureFrame;
 import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.frame.HeaderVersions;
 import dev.wirecord.frame.RequestHeader;
@@ -129,7 +130,8 @@ final class FrameExplanation {
             Failure size = frame();
             int headerVersion = HeaderVersions.response(schema.apiKey(), version, schema.flexible());
             header("response", ResponseHeader.CODEC.schema(), headerVersion, HeaderWords.response(registry));
-            message(schema, version);
+            FailureFrame.read(schema, version, bytes)
+                    .ifPresentOrElse(failure -> FailureWalk.run(failure, in, tree), () -> message(schema, version));
             tree.remember(size);
         } catch (MalformedMessageException e) {
             fail(e);

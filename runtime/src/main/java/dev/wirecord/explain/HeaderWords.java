@@ -2,6 +2,7 @@ package dev.wirecord.explain;
 
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.frame.FailureFrame;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import java.util.Locale;
@@ -57,6 +58,13 @@ final class HeaderWords implements Words {
             return "";
         }
         return registry.api((Short) value).map(Api::name).orElse("");
+    }
+
+    @Override
+    public String unknownTag(String tag) {
+        return notes.equals(RESPONSE) && tag.equals(String.valueOf(FailureFrame.TAG))
+                ? "marks the call as failed: an error code and a message"
+                : Words.super.unknownTag(tag);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.wirecord.explain;
 
+import dev.wirecord.frame.FailureFrame;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -58,7 +60,14 @@ public record MessageTree(MessageNode root, ByteBuffer bytes, MessageSchema sche
         return root.child(NodeKind.HEADER);
     }
 
-    /** The body; empty when the bytes end before it. */
+    /** Returns the failure if the bytes are the response frame of a failed call. Such a tree is sound, and has no body. */
+    public Optional<FailureFrame> failedCall() {
+        return schema != null && schema.type() == MessageType.RESPONSE && header().isPresent()
+                ? FailureFrame.read(schema, version, bytes)
+                : Optional.empty();
+    }
+
+    /** The body; empty when the bytes end before it, and for a {@linkplain #failedCall failed call}. */
     public Optional<MessageNode> body() {
         return root.child(NodeKind.BODY);
     }
@@ -96,6 +105,8 @@ public record MessageTree(MessageNode root, ByteBuffer bytes, MessageSchema sche
         String header = header().map(node ->
                         (node.name().startsWith("Request") ? ", request" : ", response") + " header " + node.type())
                 .orElse("");
-        return root.name() + " v" + version + header + ", " + size + (header.isEmpty() ? "" : " on the wire");
+        String failed =
+                failedCall().map(call -> ", failed with " + call.error()).orElse("");
+        return root.name() + " v" + version + failed + header + ", " + size + (header.isEmpty() ? "" : " on the wire");
     }
 }

@@ -85,12 +85,17 @@ final class PartReader {
         end();
     }
 
+    /** Reads a known number of bytes. */
+    void bytes(String name, int size, String note) {
+        begin(name, "bytes", note);
+        value(in.readByteBuffer(size));
+        end();
+    }
+
     /** Shows what is left, if anything is. */
     void ignored() {
         if (in.remaining() > 0) {
-            begin("ignored", "bytes", "ignored by readers");
-            value(in.readByteBuffer(in.remaining()));
-            end();
+            bytes("ignored", in.remaining(), "ignored by readers");
         }
     }
 

@@ -66,7 +66,7 @@ final class TreeBuilder implements WalkVisitor {
             current.note = "size of the tagged field in bytes";
         } else if (kind == NodeKind.UNKNOWN_TAGGED_FIELD) {
             current.name = "tag " + name;
-            current.note = "unknown tagged field";
+            current.note = words.unknownTag(name);
         } else if (field != null && (kind == NodeKind.TAGGED_FIELD || kind.isFieldItself())) {
             current.name = words.name(field);
             current.note = kind == NodeKind.TAGGED_FIELD ? "" : words.note(field);

@@ -78,7 +78,7 @@ final class ValueText {
         return uuid.equals(Uuids.ZERO) ? text + " (zero)" : text;
     }
 
-    private static String quoted(String string) {
+    static String quoted(String string) {
         StringBuilder text = new StringBuilder("\"");
         int end = Math.min(string.length(), LONGEST_STRING);
         if (end < string.length() && Character.isHighSurrogate(string.charAt(end - 1))) {

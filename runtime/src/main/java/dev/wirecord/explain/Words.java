@@ -45,6 +45,11 @@ interface Words {
     /** What a number stands for; empty when it is just that. */
     String meaning(FieldSchema field, Object value);
 
+    /** Returns the note for a tag that the schema lacks. */
+    default String unknownTag(String tag) {
+        return "unknown tagged field";
+    }
+
     /** Where a tag section is. */
     String place();
 }

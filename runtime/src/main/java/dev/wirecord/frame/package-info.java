@@ -5,6 +5,7 @@
  * {@link dev.wirecord.frame.FrameDecoder}. A {@link dev.wirecord.frame.RequestFrame} has a
  * {@link dev.wirecord.frame.RequestHeader}, and a {@link dev.wirecord.frame.ResponseFrame} has a
  * {@link dev.wirecord.frame.ResponseHeader}. {@link dev.wirecord.frame.HeaderVersions} selects their versions. Tools
- * use {@link dev.wirecord.frame.FrameBytes} to frame a body that is already encoded.
+ * use {@link dev.wirecord.frame.FrameBytes} to frame a body that is already encoded. A
+ * {@link dev.wirecord.frame.FailureFrame} is the response to a failed call of a custom API.
  */
 package dev.wirecord.frame;

@@ -27,6 +27,17 @@ public final class MinimumSizes {
         }
     }
 
+    private MinimumSizes(MessageSchema message) {
+        this.message = message;
+    }
+
+    /** Returns the fewest bytes that the body of a message takes in exactly one version. */
+    public static int ofBody(MessageSchema message, int version) {
+        MinimumSizes sizes = new MinimumSizes(message);
+        sizes.visit(message.body(), version);
+        return sizes.of(message.body());
+    }
+
     private void visit(StructSchema struct, int version) {
         if (!reach.computeIfAbsent(struct, any -> new TreeSet<>()).add(version)) {
             return;

@@ -7,14 +7,18 @@ import dev.wirecord.explorer.inspect.ExchangeDetails;
 import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.explorer.inspect.NameText;
 import dev.wirecord.explorer.inspect.Problem;
+import dev.wirecord.frame.FailureFrame;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.FieldSchema;
+import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.StructSchema;
 import dev.wirecord.type.Uuids;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -51,14 +55,15 @@ final class Results {
                         .noneMatch(problem -> problem.kind() == Problem.Kind.MALFORMED_RESPONSE)) {
             Resource whole =
                     groups.size() == 1 ? new Resource(NameText.abbreviate(groups.get(0)), "", -1) : Resource.NONE;
-            walk.add(
-                    exchange.decoder()
-                            .registry()
-                            .response(details.apiKey())
-                            .schema()
-                            .body(),
-                    exchange.response(),
-                    whole);
+            MessageSchema schema =
+                    exchange.decoder().registry().response(details.apiKey()).schema();
+            Optional<FailureFrame> failed =
+                    exchange.exchange().answer().flatMap(frame -> FailureFrame.read(schema, details.version(), frame));
+            if (failed.isPresent()) {
+                String message = Objects.requireNonNullElse(failed.get().message(), "");
+                return List.of(new Result(whole, failed.get().error(), NameText.abbreviate(message.strip())));
+            }
+            walk.add(schema.body(), exchange.response(), whole);
         }
         return walk.results;
     }

@@ -1,6 +1,7 @@
 package org.example.fork;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.CallFailedException;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.net.KafkaConnection;
@@ -9,6 +10,7 @@ import dev.wirecord.net.MockBroker;
 import dev.wirecord.net.filter.Filter;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 
 /** Runs filters on the fork's own APIs, and on its version of one of Kafka's. */
 final class Filters {
@@ -26,7 +28,7 @@ final class Filters {
         Filter denySecret = Filter.authorize(
                 (type, name, context) -> name.equals("secret") ? KafkaError.POLICY_VIOLATION : KafkaError.NONE);
         Filter counting = Filter.of(ArchiveRequest.class, ArchiveResponse.class, (request, context, next) -> {
-            System.out.println("topics left to archive: " + request.topics().size());
+            System.out.println("topics to archive: " + request.topics().size());
             return next.apply(request);
         });
         try (MockBroker kafka = MockBroker.builder().registry(registry).start();
@@ -55,17 +57,29 @@ final class Filters {
                     System.out.println("group " + group + ": error "
                             + client.send(heartbeat).join().errorCode());
                 }
-                ArchiveRequest archive = new ArchiveRequest(List.of(
+                ArchiveRequest.Topic byName = new ArchiveRequest.Topic("orders", NO_ID);
+                for (ArchiveRequest.Topic other : List.of(
                         new ArchiveRequest.Topic("secret", NO_ID),
-                        new ArchiveRequest.Topic("orders", NO_ID),
                         new ArchiveRequest.Topic("", topicId(kafka, registry, "secret")),
                         new ArchiveRequest.Topic("", topicId(kafka, registry, "orders")),
-                        new ArchiveRequest.Topic("", new UUID(7, 7))));
-                System.out.println("archive: "
-                        + client.send(archive, ArchiveResponse.class).join().results().stream()
-                                .map(result -> result.error().code())
-                                .toList());
+                        new ArchiveRequest.Topic("", new UUID(7, 7)))) {
+                    System.out.println("archive: " + archive(client, List.of(byName, other)));
+                }
             }
+        }
+    }
+
+    /** Returns the error of each topic, or that of the whole call, which fails if one topic is denied. */
+    private static Object archive(KafkaConnection client, List<ArchiveRequest.Topic> topics) {
+        try {
+            return client.send(new ArchiveRequest(topics), ArchiveResponse.class).join().results().stream()
+                    .map(ArchiveResponse.Result::error)
+                    .toList();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof CallFailedException failure) {
+                return failure.error();
+            }
+            throw e;
         }
     }
 

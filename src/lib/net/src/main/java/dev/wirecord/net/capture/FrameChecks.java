@@ -3,6 +3,7 @@ package dev.wirecord.net.capture;
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
+import dev.wirecord.conversation.CallFailedException;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.frame.Frames;
@@ -156,6 +157,8 @@ final class FrameChecks {
     boolean decodesAsResponse(ByteBuffer frame, RequestId request) {
         try {
             frames.decodeResponse(frame, request.apiKey(), request.apiVersion());
+            return true;
+        } catch (CallFailedException e) {
             return true;
         } catch (KafkaCodecException e) {
             return false;

@@ -20,6 +20,10 @@ public interface TypedFilter<Q, R> {
     /**
      * Handles one request, as {@link Filter#filter} does. A record that is passed on as the same instance keeps its bytes.
      *
+     * <p>If a call of a custom API fails in a later filter or upstream, the stage of {@code next} fails with a {@link
+     * dev.wirecord.conversation.CallFailedException}. This filter's record can replace an exception or a timeout, but not a
+     * rejection, so that a fallback does not serve a denied client. A rejection stands unless a retry of {@code next} succeeds.
+     *
      * @param next forwards a request and returns its response. For Produce with {@code acks=0} that is a response without
      *     topics, and the client gets none
      */

@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.frame.FailureFrame;
 import dev.wirecord.kafka.MetadataResponse;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.plan.FieldPlan;
@@ -13,6 +14,7 @@ import dev.wirecord.plan.Selector;
 import dev.wirecord.schema.FieldHints;
 import dev.wirecord.schema.ScalarType;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * What a response says about the client's session. Kafka closes the connection of an unauthenticated client, but proxies that
@@ -31,7 +33,12 @@ enum ResponseKind {
     /** Classifies a response frame without changing its position. */
     static ResponseKind of(CodecRegistry registry, int apiKey, int version, ByteBuffer frame) {
         try {
-            ResponseKind kind = new Walk(MessagePlan.of(registry.response(apiKey), version), frame.duplicate()).run();
+            MessagePlan plan = MessagePlan.of(registry.response(apiKey), version);
+            Optional<FailureFrame> failure = FailureFrame.read(plan.schema(), version, frame);
+            if (failure.isPresent()) {
+                return isAuthenticationError(failure.get().code()) ? AUTHENTICATION_ERROR : OTHER_ERROR;
+            }
+            ResponseKind kind = new Walk(plan, frame.duplicate()).run();
             // Before version 13, only the topics of a Metadata response have error codes.
             return kind != AUTHENTICATION_ERROR && kind != SUCCESS && listsBrokers(registry, apiKey, version, frame)
                     ? SUCCESS
@@ -39,6 +46,10 @@ enum ResponseKind {
         } catch (KafkaCodecException e) {
             return UNKNOWN;
         }
+    }
+
+    private static boolean isAuthenticationError(short code) {
+        return code == KafkaError.SASL_AUTHENTICATION_FAILED.code() || code == KafkaError.ILLEGAL_SASL_STATE.code();
     }
 
     private static boolean listsBrokers(CodecRegistry registry, int apiKey, int version, ByteBuffer frame) {
@@ -72,7 +83,7 @@ enum ResponseKind {
         @Override
         protected boolean visit(FieldPlan role, FieldPlan field, int structStart) {
             short code = in.readInt16();
-            if (code == KafkaError.SASL_AUTHENTICATION_FAILED.code() || code == KafkaError.ILLEGAL_SASL_STATE.code()) {
+            if (isAuthenticationError(code)) {
                 kind = AUTHENTICATION_ERROR;
             } else if (kind == UNKNOWN || kind == OTHER_ERROR) {
                 kind = code == KafkaError.NONE.code() ? SUCCESS : OTHER_ERROR;

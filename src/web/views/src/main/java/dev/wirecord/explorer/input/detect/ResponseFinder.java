@@ -3,6 +3,7 @@ package dev.wirecord.explorer.input.detect;
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.CallFailedException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.FieldValues;
@@ -170,7 +171,8 @@ public final class ResponseFinder {
         try {
             frames.decodeResponse(ByteBuffer.wrap(frame), apiKey, version);
             return true;
-        } catch (MalformedMessageException e) {
+        } catch (MalformedMessageException | CallFailedException e) {
+            // The frame of a failed call has no record that could identify its API.
             return false;
         }
     }
