@@ -65,6 +65,12 @@ public final class MessageAbout {
         return draftAtEnd(withoutLastMarker(about, isEvent(about)));
     }
 
+    /** Returns whether the highest version of a message is a draft. Only a request has a flag for that in its schema. */
+    public static boolean hasDraft(MessageSchema message) {
+        return message.latestVersionUnstable()
+                || !draft(message.about()).orElse(Versions.NONE).isNone();
+    }
+
     /** Returns the message's documentation without the markers. */
     public static String documentation(MessageSchema message) {
         return withoutMarkers(message.about());

@@ -26,6 +26,7 @@ import dev.wirecord.explorer.schemafiles.LoadedMessages;
 import dev.wirecord.explorer.send.Broker;
 import dev.wirecord.explorer.send.ClientSecurity;
 import dev.wirecord.explorer.storage.TopicMessages;
+import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.ScalarType;
@@ -174,10 +175,13 @@ public final class SendCommand implements Callable<Integer> {
                     "wirecord send " + address + " " + (isUnique ? name : selected) + " -f FILE");
             return ExitCodes.SOUND;
         }
+        boolean mayUseDraft =
+                (version != null && !VersionNames.isLatest(version)) || !CustomNames.isCustom(registry, request);
+        Versions negotiable = mayUseDraft ? versions : withoutDraft(withoutDraft(versions, request), response);
         TopicMessages topics = decoding.resolve(registry);
         JsonNode json = json(request);
         try (Broker broker = connect()) {
-            EncodedJson encoded = EncodedJson.best(request, broker.common(request, versions), json);
+            EncodedJson encoded = EncodedJson.best(request, broker.common(request, negotiable), json);
             Optional<ByteBuffer> answer = broker.send(request, encoded.version(), encoded.body());
             int exitCode = new AnswerPrinter(registry, topics, output, names.form(), spec.commandLine())
                     .print(request.apiKey(), encoded.version(), answer);
@@ -232,6 +236,21 @@ public final class SendCommand implements Callable<Integer> {
         }
         int forced = VersionNames.version(request, version);
         return Versions.range(forced, forced);
+    }
+
+    /** Excludes a draft, because the server can have another layout for that version. */
+    private Versions withoutDraft(Versions versions, MessageSchema message) {
+        int draft = message.versions().highest();
+        if (!MessageAbout.hasDraft(message) || !versions.contains(draft)) {
+            return versions;
+        }
+        if (versions.lowest() == draft) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    message.name() + " has only a draft version. If the server has the same draft, add --version "
+                            + draft);
+        }
+        return Versions.range(versions.lowest(), draft - 1);
     }
 
     private Duration limit() {
