@@ -11,7 +11,7 @@ final class Recompression {
     private Recompression() {}
 
     static RecordBatch to(Compression compression, RecordBatch batch) {
-        if (batch.compression() == compression) {
+        if (batch.compression() == compression || batch.recordCount() == 0) {
             return batch;
         }
         RecordBatchBuilder builder = new RecordBatchBuilder()
