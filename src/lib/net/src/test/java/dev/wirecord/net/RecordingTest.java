@@ -83,8 +83,8 @@ class RecordingTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
-    void newOverwrittenAndLinkedRecordingsAreOwnerOnly() throws IOException {
-        Path existing = Files.writeString(folder.resolve("existing"), "earlier content".repeat(10));
+    void newEmptyAndLinkedRecordingsAreOwnerOnly() throws IOException {
+        Path existing = Files.createFile(folder.resolve("existing"));
         Files.setPosixFilePermissions(existing, PosixFilePermissions.fromString("rw-rw-rw-"));
         Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("target"));
 
@@ -93,10 +93,22 @@ class RecordingTest {
                 server.record(file);
 
                 assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
-                assertFalse(Files.readString(file, StandardCharsets.ISO_8859_1).contains("earlier"));
             }
         }
         assertTrue(Files.isSymbolicLink(link));
+    }
+
+    @Test
+    void anEarlierRecordingIsKept() throws IOException {
+        Path earlier = Files.writeString(folder.resolve("earlier"), "earlier content");
+
+        try (KafkaServer server = KafkaServer.start()) {
+            assertEquals(
+                    "Cannot write " + earlier + ": the file is not empty; name another file, or delete it first",
+                    assertThrows(UncheckedIOException.class, () -> server.record(earlier))
+                            .getMessage());
+        }
+        assertEquals("earlier content", Files.readString(earlier));
     }
 
     @Test

@@ -27,8 +27,15 @@ final class OwnerOnlyFile {
 
     private OwnerOnlyFile() {}
 
-    /** Creates or truncates a file. Pipes and devices keep their permissions. */
+    /**
+     * Opens a new or empty file. Pipes and devices keep their permissions.
+     *
+     * @throws IOException if the file has content, which may be the only copy of an earlier recording
+     */
     static OutputStream open(Path file) throws IOException {
+        if (Files.isRegularFile(file) && Files.size(file) > 0) {
+            throw new IOException("the file is not empty; name another file, or delete it first");
+        }
         if (isPosix(file) && Files.notExists(file)) {
             // Set at creation, or another user could open the file before its permissions change.
             Files.newByteChannel(
