@@ -226,7 +226,9 @@ class PrefixedValuesTest {
     void fieldsOfANewerWriterAreKept() {
         byte[] newer = bytes(Arrays.copyOf(SALE, SALE.length - 1), new byte[] {1, 5, 1, 42});
 
-        assertEquals(hexLine(newer), encode(decode(newer, "").expect(0).out(), "").expect(0).out());
+        assertEquals(
+                hexLine(newer),
+                encode(decode(newer, "").expect(0).out(), "").expect(0).out());
         assertEquals(
                 hexLine(newer),
                 encode(decode(newer, "--readable").expect(0).out(), "")
