@@ -54,6 +54,7 @@ final class WrittenPart {
         out.writeRaw(filling);
         out.clear();
         out.lookForNulls(true);
+        out.setTagEncoding(codec.tagEncoding);
         try {
             codec.writeMessage(out, out.begin(0), message, version);
         } catch (RuntimeException e) {
