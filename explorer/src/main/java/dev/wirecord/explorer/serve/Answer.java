@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.serve;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /**
  * An answer to a request.
@@ -8,10 +9,12 @@ import java.nio.charset.StandardCharsets;
  * @param status the HTTP status
  * @param mediaType what the content is
  * @param content the content
+ * @param headers further headers, which replace the defaults
  */
-record Answer(int status, String mediaType, byte[] content) {
+record Answer(int status, String mediaType, byte[] content, Map<String, String> headers) {
 
     static final int OK = 200;
+    static final int SEE_OTHER = 303;
     static final int NOT_FOUND = 404;
     static final int METHOD_NOT_ALLOWED = 405;
     static final int LENGTH_REQUIRED = 411;
@@ -19,6 +22,19 @@ record Answer(int status, String mediaType, byte[] content) {
     static final int MISDIRECTED = 421;
     static final int FAILED = 500;
     static final int BUSY = 503;
+
+    Answer(int status, String mediaType, byte[] content) {
+        this(status, mediaType, content, Map.of());
+    }
+
+    /** Returns this answer with one further header. */
+    Answer withHeader(String name, String value) {
+        return new Answer(status, mediaType, content, Map.of(name, value));
+    }
+
+    static Answer redirect(String location) {
+        return plain(SEE_OTHER, "See " + location).withHeader("Location", location);
+    }
 
     static Answer html(String page) {
         return new Answer(OK, "text/html; charset=utf-8", page.getBytes(StandardCharsets.UTF_8));

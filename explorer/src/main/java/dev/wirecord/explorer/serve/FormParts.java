@@ -1,6 +1,6 @@
 package dev.wirecord.explorer.serve;
 
-import dev.wirecord.explorer.input.SavedText;
+import dev.wirecord.explorer.input.FoundMessages;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,10 +17,8 @@ final class FormParts {
     private static final Pattern NAME = Pattern.compile("(?i)content-disposition:.*?;\\s*name=\"([^\"]*)\"");
     private static final byte[] END_OF_HEAD = "\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
-    /** The part whose content takes the place of {@link #INPUT} if there is any. */
+    /** The part whose content takes the place of the input if there is any. */
     private static final String FILE = "file";
-
-    private static final String INPUT = "input";
 
     private FormParts() {}
 
@@ -51,9 +49,9 @@ final class FormParts {
             if (name.find() && content < end) {
                 boolean isFile = name.group(1).equals(FILE);
                 String value = isFile
-                        ? SavedText.orHex(Arrays.copyOfRange(form, content, end))
+                        ? FoundMessages.textOf(Arrays.copyOfRange(form, content, end))
                         : new String(form, content, end - content, StandardCharsets.UTF_8);
-                values.put(isFile ? INPUT : name.group(1), value);
+                values.put(isFile ? ExplainForm.INPUT : name.group(1), value);
             }
             start = end + delimiter.length;
         }

@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.serve;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.json.JsonSign;
 import dev.wirecord.explorer.site.Asset;
 import dev.wirecord.explorer.site.Licenses;
@@ -32,7 +33,7 @@ final class Pages {
             return Answer.html(site.search(query.get("q")));
         }
         if (name.equals(Site.EXPLAIN)) {
-            return Answer.html(explanations.blank());
+            return query.values().containsKey(ExplainForm.INPUT) ? linked(query) : Answer.html(explanations.blank(""));
         }
         if (name.equals(Licenses.PATH)) {
             return new Answer(Answer.OK, "text/plain; charset=utf-8", Licenses.bytes());
@@ -47,12 +48,27 @@ final class Pages {
     }
 
     /** The answer to a form. */
-    Answer post(String path, FormFields form) {
+    Answer post(String path, FormFields fields) {
         if (!path.equals("/" + Site.EXPLAIN)) {
             return Answer.plain(Answer.METHOD_NOT_ALLOWED, "POST is only allowed for /" + Site.EXPLAIN + ".");
         }
-        String input = form.get("input");
-        if (JsonSign.isIn(input) && input.length() > LONGEST_JSON) {
+        ExplainForm form = ExplainForm.posted(fields);
+        // A browser can only go back to the response to a POST request if it may store that response.
+        return form.link()
+                .map(Answer::redirect)
+                .orElseGet(() -> explain(form).withHeader("Cache-Control", "private, no-cache"));
+    }
+
+    private Answer linked(FormFields query) {
+        try {
+            return explain(ExplainForm.linked(query));
+        } catch (InputException e) {
+            return Answer.html(explanations.blank(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private Answer explain(ExplainForm form) {
+        if (form.input().length() > LONGEST_JSON && JsonSign.isIn(form.input())) {
             return Answer.needsMemory();
         }
         return Answer.html(explanations.of(form));

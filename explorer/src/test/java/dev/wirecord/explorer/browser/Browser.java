@@ -90,6 +90,13 @@ final class Browser {
         driver.navigate().back();
     }
 
+    /** Reloads the page, and waits until the new one is there. */
+    void reload() {
+        script("window.before = true");
+        driver.navigate().refresh();
+        await(() -> Boolean.TRUE.equals(script("return !window.before && document.readyState === 'complete'")));
+    }
+
     String address() {
         return driver.getCurrentUrl();
     }

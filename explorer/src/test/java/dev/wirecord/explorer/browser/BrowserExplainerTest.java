@@ -12,6 +12,7 @@ import dev.wirecord.explain.SmallestMessage;
 import dev.wirecord.explorer.input.FoundMessages;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.InputReader;
+import dev.wirecord.explorer.input.MessageChoice;
 import dev.wirecord.explorer.older.OlderKafka;
 import dev.wirecord.explorer.site.MessageView;
 import dev.wirecord.explorer.site.MessageViews;
@@ -203,10 +204,7 @@ class BrowserExplainerTest {
         } else {
             MessageSchema schema = REGISTRY.codec(entry.name()).schema();
             byte[] body = SmallestMessage.body(schema, version);
-            add(
-                    body,
-                    Map.of("message", schema.name(), "version", version, "frame", "no"),
-                    EXPLAINER.body(schema, version, body));
+            add(body, new MessageChoice(schema.name(), String.valueOf(version), false));
         }
     }
 
@@ -215,26 +213,24 @@ class BrowserExplainerTest {
     }
 
     private void addResponse(byte[] frame, int apiKey, int version) {
-        String name = REGISTRY.response(apiKey).name();
-        add(
-                frame,
-                Map.of("message", name, "version", version),
-                EXPLAINER.response(ByteBuffer.wrap(frame), apiKey, version));
+        add(frame, new MessageChoice(REGISTRY.response(apiKey).name(), String.valueOf(version), true));
     }
 
-    /** Adds bytes that are said to be a message. */
-    private void add(byte[] bytes, Map<String, Object> options, MessageTree expected) {
-        List<MessageView> views = List.of(MessageViews.of(REGISTRY, "message", "Explanation", expected));
-        cases.add(new Case(HexFormat.of().formatHex(bytes), options, html(List.of(), views)));
+    private void add(byte[] bytes, MessageChoice choice) {
+        add(HexFormat.of().formatHex(bytes), choice, false);
     }
 
-    /** Adds what says itself what it is. */
     private void add(String text, boolean isWhole) {
+        add(text, MessageChoice.AUTOMATIC, isWhole);
+    }
+
+    private void add(String text, MessageChoice choice, boolean isWhole) {
         int longestWhole = isWhole ? Integer.MAX_VALUE : MessageViews.LONGEST_WHOLE;
         String html;
         try {
             FoundMessages found = FoundMessages.in(
                     new InputReader(REGISTRY).text(text),
+                    choice,
                     REGISTRY,
                     MessageViews.explainers(longestWhole),
                     Integer.MAX_VALUE);
@@ -242,7 +238,16 @@ class BrowserExplainerTest {
         } catch (InputException e) {
             html = e.getMessage();
         }
-        cases.add(new Case(text, Map.of("whole", isWhole), html));
+        Map<String, Object> options = Map.of(
+                "message",
+                choice.message(),
+                "version",
+                choice.version(),
+                "frame",
+                choice.isFrame() ? "yes" : "no",
+                "whole",
+                isWhole);
+        cases.add(new Case(text, options, text.isEmpty() ? FoundMessages.EMPTY : html));
     }
 
     private static String html(List<String> notes, List<MessageView> views) {
@@ -298,6 +303,30 @@ class BrowserExplainerTest {
         assertTrue(
                 String.valueOf(explainedBytes("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII), Map.of()))
                         .startsWith("<p class=\"failure\" role=\"alert\">This is "));
+    }
+
+    @Test
+    void otherPagesAreToldWhatIsNotExplained() {
+        byte[] two = HexFormat.of().parseHex("0000000600000007000000000006000000080000");
+        byte[] request = HexFormat.of().parseHex(HEARTBEAT.replace(" ", ""));
+
+        assertTrue(String.valueOf(explainedBytes(two, Map.of("api", 12, "version", 0, "kind", "response")))
+                .contains("Only the first 10 of 20 bytes are explained."));
+        assertTrue(
+                String.valueOf(explainedBytes(request, Map.of("api", "Fetch"))).contains("FetchRequest is chosen"));
+        assertTrue(
+                String.valueOf(explainedBytes(request, Map.of("frame", false))).contains("specify the option api"));
+    }
+
+    @Test
+    void savedLinksWithBytesStillOpen() {
+        // An ApiVersions request, in base64 and as a stored block of deflate.
+        for (String fragment : List.of("bytes=AAAADgASAAAAAAAHAAR0ZXN0", "deflated=ARIA7f8AAAAOABIAAAAAAAcABHRlc3Q")) {
+            browser.open(TestSite.folder(), "explain.html#" + fragment);
+            browser.await(() -> !browser.elements(".tree").isEmpty());
+
+            assertTrue(browser.text(".title").startsWith("ApiVersionsRequest v0"), fragment);
+        }
     }
 
     private static void assertExplained(MessageTree expected, byte[] bytes, Map<String, Object> options) {

@@ -10,6 +10,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explorer.input.FoundMessages;
 import dev.wirecord.explorer.input.GivenBytes;
+import dev.wirecord.explorer.input.MessageChoice;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,12 +48,33 @@ class MalformedRequestTest {
         GivenBytes given = GivenBytes.raw(HexFormat.of().parseHex(frame));
 
         JsonNode advice = Run.of("explain", "--json", frame).expect(1).json().at("/messages/0/advice");
-        List<String> notes = FoundMessages.in(given, CodecRegistry.load(), (known, size) -> new Explainer(known), 1)
+        List<String> notes = FoundMessages.in(
+                        given, MessageChoice.AUTOMATIC, CodecRegistry.load(), (known, size) -> new Explainer(known), 1)
                 .notes();
 
         assertContains(advice.get(0).asText(), "This is a guess.");
         assertContains(advice.get(2).asText(), "malformed HeartbeatRequest v0, which fails at groupId, byte 0x000e: ");
-        assertEquals(List.of(advice.get(0).asText(), advice.get(2).asText()), notes.subList(1, notes.size()));
+        assertEquals(
+                List.of(
+                        advice.get(0).asText(),
+                        "Select one under Message, and specify its Version.",
+                        advice.get(2).asText()),
+                notes.subList(1, notes.size()));
+    }
+
+    @Test
+    void theFramesAfterAMalformedRequestAreExplained() {
+        // The group id of this Heartbeat request has a length of 30.
+        String malformed = "00000017 000c 0004 0000002a 0002 6d65 00 1f 67 00000001 02 6d 00 00";
+
+        assertContains(
+                Run.of("explain", malformed, "0000000e 0012 0000 00000007 0004 74657374")
+                        .expect(1)
+                        .out(),
+                "ApiVersionsRequest v0");
+        assertContains(
+                Run.of("explain", malformed, "ffff").expect(1).out(),
+                "The input has 2 more bytes after the malformed frame");
     }
 
     /** The correlation ids read as Produce v7, as Heartbeat v99 and as an unknown API. */

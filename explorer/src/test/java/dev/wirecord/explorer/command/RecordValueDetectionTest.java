@@ -199,7 +199,6 @@ class RecordValueDetectionTest {
         Recognition found = VersionPrefix.explain(
                 new ChosenMessage("Sale", MessageType.DATA, "0"),
                 Arrays.copyOf(sale, sale.length - 1),
-                false,
                 Market.REGISTRY,
                 (registry, size) -> new Explainer(registry));
 

@@ -1,6 +1,5 @@
 package dev.wirecord.explorer.command.option;
 
-import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageTree;
@@ -8,7 +7,7 @@ import dev.wirecord.explorer.input.ChosenMessage;
 import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.MessageSequence;
 import dev.wirecord.explorer.input.Recognition;
-import dev.wirecord.explorer.input.Recognizer;
+import dev.wirecord.explorer.input.ResponseFrames;
 import dev.wirecord.explorer.input.detect.ValueFinder;
 import dev.wirecord.explorer.input.detect.ValueTags;
 import dev.wirecord.explorer.input.detect.VersionPrefix;
@@ -16,14 +15,11 @@ import dev.wirecord.explorer.names.MessageArguments;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
 import dev.wirecord.explorer.schemafiles.LoadedMessages;
-import dev.wirecord.io.BigEndian;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -33,8 +29,6 @@ import picocli.CommandLine.Spec.Target;
 
 /** What a command's bytes are: a request frame, which says what it is in, or what these options say. */
 public final class MessageOptions {
-
-    private static final int SIZE_PREFIX = Integer.BYTES;
 
     @Spec(Target.MIXEE)
     private CommandSpec spec;
@@ -95,9 +89,9 @@ public final class MessageOptions {
                     .iterator();
         }
         requireTogether();
+        MessageSequence.Explainers explainers =
+                (known, size) -> (known == registry ? messages : messages.with(known)).explainer(size);
         if (!response && !body) {
-            MessageSequence.Explainers explainers =
-                    (known, size) -> (known == registry ? messages : messages.with(known)).explainer(size);
             Optional<Recognition> record = kafkaRecord(messages, given);
             if (record.isPresent()) {
                 Recognition first = new MessageSequence(registry, explainers, given).next();
@@ -108,7 +102,16 @@ public final class MessageOptions {
             return new MessageSequence(registry, explainers, given);
         }
         CodecRegistry known = new ChosenMessage(api, type(), version).registry(registry);
-        return new Named(known, known != registry, messages, given.bytes());
+        boolean isOlder = known != registry;
+        byte[] bytes = given.bytes();
+        if (body) {
+            Recognition found = body(known, explainers.of(known, bytes.length), bytes);
+            return List.of(isOlder ? found.advised(MessageSequence.OLDER) : found)
+                    .iterator();
+        }
+        MessageNames names = new MessageNames(known);
+        MessageSchema schema = names.message(MessageArguments.ofApi(names, api), MessageType.RESPONSE);
+        return new ResponseFrames(known, isOlder, explainers, schema, VersionNames.version(schema, version), bytes);
     }
 
     /** Reads the bytes as one of the Kafka records that the user has loaded. */
@@ -127,64 +130,6 @@ public final class MessageOptions {
             ValueTags.warning(found.tree())
                     .ifPresent(warning -> spec.commandLine().getErr().println(warning));
         }
-    }
-
-    /** A body, or responses of one API, frame after frame as long as they are sound. */
-    private final class Named implements Iterator<Recognition> {
-
-        private final CodecRegistry registry;
-        private final boolean isOlder;
-        private final LongMessages messages;
-        private final byte[] bytes;
-        private int offset;
-        private boolean isOver;
-
-        Named(CodecRegistry registry, boolean isOlder, LongMessages messages, byte[] bytes) {
-            this.registry = registry;
-            this.isOlder = isOlder;
-            this.messages = isOlder ? messages.with(registry) : messages;
-            this.bytes = bytes;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return !isOver;
-        }
-
-        @Override
-        public Recognition next() {
-            if (isOver) {
-                throw new NoSuchElementException();
-            }
-            Recognition found = first();
-            offset += found.tree().root().size();
-            isOver = body || !found.isSound() || offset >= bytes.length;
-            return isOlder ? found.advised(MessageSequence.OLDER) : found;
-        }
-
-        /** What the bytes from the offset on are, without a hold on those behind a sound frame. */
-        private Recognition first() {
-            long end = offset + SIZE_PREFIX + size(bytes, offset);
-            if (!body && end < bytes.length) {
-                Recognition frame = explain(Arrays.copyOfRange(bytes, offset, (int) end));
-                if (frame.isSound()) {
-                    return frame;
-                }
-            }
-            return explain(Arrays.copyOfRange(bytes, offset, bytes.length));
-        }
-
-        private Recognition explain(byte[] some) {
-            Explainer explainer = messages.explainer(some.length);
-            return body ? body(registry, explainer, some) : response(registry, explainer, some);
-        }
-    }
-
-    /** The size that a frame says it has; where there is none, one that no array has. */
-    private static long size(byte[] bytes, int offset) {
-        return bytes.length - offset < SIZE_PREFIX
-                ? Integer.MAX_VALUE
-                : Integer.toUnsignedLong(BigEndian.getInt(bytes, offset));
     }
 
     private void requireTogether() {
@@ -211,25 +156,5 @@ public final class MessageOptions {
         MessageTree tree = explainer.body(schema, number, ByteBuffer.wrap(bytes));
         return VersionPrefix.check(
                 tree, bytes, (rest, prefixed) -> explainer.body(schema, prefixed, ByteBuffer.wrap(rest)));
-    }
-
-    private Recognition response(CodecRegistry registry, Explainer explainer, byte[] bytes) {
-        MessageNames names = new MessageNames(registry);
-        Api found = names.api(api);
-        int number =
-                VersionNames.version(names.message(MessageArguments.ofApi(names, api), MessageType.RESPONSE), version);
-        MessageTree tree = explainer.response(ByteBuffer.wrap(bytes), found.apiKey(), number);
-        String name = "a response frame of " + found.name() + " v" + number;
-        if (tree.isSound()) {
-            return new Recognition(name, tree, List.of());
-        }
-        ByteBuffer framed = ByteBuffer.allocate(SIZE_PREFIX + bytes.length)
-                .putInt(bytes.length)
-                .put(bytes)
-                .flip();
-        if (explainer.response(framed, found.apiKey(), number).isSound()) {
-            return new Recognition(name, tree, List.of("The size prefix is missing: prepend the size as an int32."));
-        }
-        return new Recognition(name, tree, Recognizer.advice(registry, bytes));
     }
 }

@@ -6,6 +6,7 @@ import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.names.MessageNames;
 import dev.wirecord.explorer.names.VersionNames;
 import dev.wirecord.explorer.older.OlderKafka;
+import dev.wirecord.io.BigEndian;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
@@ -27,7 +28,7 @@ public record ChosenMessage(String name, MessageType type, String version) {
      */
     public CodecRegistry registry(CodecRegistry today) {
         OptionalInt number = VersionNames.number(version);
-        return number.isEmpty()
+        return number.isEmpty() || !isOfApi()
                 ? today
                 : new MessageNames(today)
                         .findAny(name)
@@ -41,7 +42,23 @@ public record ChosenMessage(String name, MessageType type, String version) {
      * @throws dev.wirecord.explorer.names.UnknownNameException when there is none
      */
     public MessageSchema schema(CodecRegistry registry) {
-        return new MessageNames(registry).message(name, type);
+        // A data message can have the name of an API.
+        return isOfApi()
+                ? new MessageNames(registry).message(name, type)
+                : registry.codec(name).schema();
+    }
+
+    private boolean isOfApi() {
+        return type == MessageType.REQUEST || type == MessageType.RESPONSE;
+    }
+
+    /** Returns whether a tree is of this message, and of this version unless that is the latest. */
+    boolean describes(MessageTree tree) {
+        return tree.schema() != null && tree.schema().name().equals(name) && allows(tree.version());
+    }
+
+    private boolean allows(int actualVersion) {
+        return VersionNames.isLatest(version) || VersionNames.number(version).equals(OptionalInt.of(actualVersion));
     }
 
     /**
@@ -57,12 +74,14 @@ public record ChosenMessage(String name, MessageType type, String version) {
      * Explains bytes as the message.
      *
      * @param isFrame whether they begin with a size prefix and a header. That of a request says which version it is
+     * @throws InputException if the header of a request has another API key or version
      */
     public MessageTree explain(
             byte[] bytes, boolean isFrame, CodecRegistry today, MessageSequence.Explainers explainers) {
         CodecRegistry known = registry(today);
         MessageSchema schema = schema(known);
         if (isFrame && schema.type() == MessageType.REQUEST) {
+            checkHeader(schema, bytes, today);
             CodecRegistry its = OlderKafka.withRequest(today, bytes, 0).orElse(today);
             return explainers.of(its, bytes.length).request(ByteBuffer.wrap(bytes));
         }
@@ -71,5 +90,20 @@ public record ChosenMessage(String name, MessageType type, String version) {
         return isFrame && schema.type() == MessageType.RESPONSE
                 ? explainer.response(buffer, schema.apiKey(), version(schema))
                 : explainer.body(schema, version(schema), buffer);
+    }
+
+    private void checkHeader(MessageSchema request, byte[] frame, CodecRegistry registry) {
+        if (frame.length < Integer.BYTES + 2 * Short.BYTES) {
+            return;
+        }
+        int apiKey = BigEndian.getShort(frame, Integer.BYTES);
+        int actualVersion = BigEndian.getShort(frame, Integer.BYTES + Short.BYTES);
+        if (apiKey != request.apiKey() || !allows(actualVersion)) {
+            throw new InputException(request.name() + (VersionNames.isLatest(version) ? "" : " v" + version)
+                    + " is chosen, but the request header has API key " + apiKey
+                    + registry.api(apiKey).map(api -> " (" + api.name() + ")").orElse("") + " and version "
+                    + actualVersion + ". Let the message be detected, or choose the body only if the bytes have no"
+                    + " size prefix and header.");
+        }
     }
 }

@@ -1,15 +1,21 @@
 package dev.wirecord.explorer.input;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.conversation.RecordingReader;
+import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.explain.MessageTree;
-import dev.wirecord.explorer.input.detect.ResponseFinder;
-import dev.wirecord.explorer.input.detect.ValueFinder;
 import dev.wirecord.explorer.input.detect.ValueTags;
+import dev.wirecord.explorer.names.UnknownNameException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * The messages in bytes that say themselves what they are.
+ * The messages that the page "Explain bytes" shows, whether it is served or static.
  *
  * @param messages the messages, one after the other; at least one
  * @param notes what else there is to say of the bytes, a sentence each
@@ -17,49 +23,68 @@ import java.util.List;
  */
 public record FoundMessages(List<MessageTree> messages, List<String> notes, boolean isCutShort) {
 
-    private static final List<String> OPTION_HINTS =
-            List.of(Recognizer.BODY_HINT, ResponseFinder.SELECT_HINT, ValueFinder.SELECT_HINT);
+    /** The error for a form without text or a file. */
+    public static final String EMPTY = "The input is empty. Paste bytes, or choose a file.";
 
-    private static final String RESPONSE_HINT =
-            "If this is a response, select it under Message, and specify its Version.";
+    /** The number of bytes that identify a capture or a recording. */
+    private static final int FILE_HEADER = 16;
+
+    /** Returns the text that a file puts into the form. The page rejects traffic, which must not get into its address. */
+    public static String textOf(byte[] file) {
+        return isTraffic(file)
+                ? HexFormat.of().formatHex(Arrays.copyOf(file, Math.min(file.length, FILE_HEADER)))
+                : SavedText.orHex(file);
+    }
+
+    private static boolean isTraffic(byte[] bytes) {
+        return ForeignBytes.isCapture(bytes) || RecordingReader.isRecording(bytes);
+    }
 
     /**
-     * Finds them.
+     * Finds the messages in the input.
      *
      * @param registry the messages that there may be
      * @param most how many are explained at most
-     * @throws InputException when there is none; it says what the bytes are instead
+     * @throws InputException if there is none, or the choice does not apply to the input
      */
     public static FoundMessages in(
-            GivenBytes given, CodecRegistry registry, MessageSequence.Explainers explainers, int most) {
-        MessageSequence sequence = new MessageSequence(registry, explainers, given);
+            GivenBytes given,
+            MessageChoice choice,
+            CodecRegistry registry,
+            MessageSequence.Explainers explainers,
+            int most) {
+        // No choice makes a capture readable, and detection says what to do with it.
+        MessageChoice applied = isTraffic(given.bytes()) ? MessageChoice.AUTOMATIC : choice;
+        try {
+            return collect(given, applied.explain(given, registry, explainers), most);
+        } catch (UnknownNameException | KafkaCodecException e) {
+            throw new InputException(e.getMessage() + ".");
+        }
+    }
+
+    private static FoundMessages collect(GivenBytes given, Iterator<Recognition> sequence, int most) {
         List<Recognition> found = new ArrayList<>();
         while (sequence.hasNext() && found.size() < most) {
             found.add(sequence.next());
         }
         Recognition first = found.get(0);
         List<MessageTree> messages = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
+        Set<String> notes = new LinkedHashSet<>();
         notes.add("Read as " + first.name() + (given.form().isEmpty() ? "" : ", from " + given.form()) + ".");
         notes.addAll(given.notes());
         for (Recognition each : found) {
-            notes.addAll(advice(each));
-            ValueTags.warning(each.tree()).ifPresent(notes::add);
             if (each.tree() != null) {
                 messages.add(each.tree());
+            } else if (!each.equals(first)) {
+                notes.add("The input also has " + each.name() + ".");
             }
+            each.advice().forEach(advice -> notes.add(PageAdvice.of(advice)));
+            ValueTags.warning(each.tree()).ifPresent(notes::add);
         }
         if (messages.isEmpty()) {
-            throw new InputException("This is " + first.name() + ". " + String.join(" ", first.advice()));
+            throw new InputException(
+                    "This is " + first.name() + ". " + PageAdvice.of(String.join(" ", first.advice())));
         }
-        return new FoundMessages(messages, notes, sequence.hasNext());
-    }
-
-    /** What may help, without what is said in the words of the command's options. */
-    private static List<String> advice(Recognition found) {
-        return found.advice().stream()
-                .filter(advice -> !OPTION_HINTS.contains(advice))
-                .map(advice -> advice.equals(Recognizer.RESPONSE_HINT) ? RESPONSE_HINT : advice)
-                .toList();
+        return new FoundMessages(messages, List.copyOf(notes), sequence.hasNext());
     }
 }

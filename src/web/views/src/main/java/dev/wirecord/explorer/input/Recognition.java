@@ -32,6 +32,15 @@ public record Recognition(String name, MessageTree tree, List<String> advice, bo
                 name, tree, Stream.concat(Stream.of(sentence), advice.stream()).toList(), isGuess);
     }
 
+    /** Returns this with a note if its malformed frame has fewer bytes than the input that it stands for. */
+    Recognition covering(int size) {
+        int unread = tree == null ? 0 : size - tree.root().size();
+        return unread <= 0
+                ? this
+                : advised("The input has " + unread + (unread == 1 ? " more byte" : " more bytes")
+                        + " after the malformed frame, but no further whole frame.");
+    }
+
     /** Whether the bytes are sound. */
     public boolean isSound() {
         return tree != null && tree.isSound();

@@ -1,46 +1,48 @@
 package dev.wirecord.explorer.site;
 
+import dev.wirecord.explorer.input.MessageChoice;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The page that explains what is put into it.
  *
- * @param input the text that was put in
- * @param message the name of the message that was chosen; empty for a request that says itself what it is
- * @param version the version that was chosen; empty for the highest
- * @param frame whether the bytes begin with a size prefix and a header
+ * @param input the text in the form
+ * @param choice the other controls of the form
  * @param requests the names of all requests
  * @param responses the names of all responses
  * @param others the names of all other messages
  * @param error why the input could not be explained at all; empty when it could
- * @param notes what else there is to say of the bytes, a sentence each
- * @param views the explanation of each message; none when nothing is explained
+ * @param result the server's explanation; null without one
  */
 public record ExplainPage(
         String input,
-        String message,
-        String version,
-        boolean frame,
+        MessageChoice choice,
         List<String> requests,
         List<String> responses,
         List<String> others,
         String error,
-        List<String> notes,
-        List<MessageView> views) {
+        @Nullable Result result) {
 
-    /** How long a text may be that is shown once more. */
-    private static final int LONGEST_INPUT = 256 * 1024;
+    /**
+     * The server's explanation of the input.
+     *
+     * @param notes what else there is to say of the bytes, a sentence each
+     * @param views the explanation of each message; empty for long input
+     * @param text the explanation of long input, as a terminal shows it; otherwise empty
+     * @param link the address of this page; empty if it would be too long
+     * @param expandsTo the number of bytes that the button "Show all" shows; 0 for no button
+     */
+    public record Result(List<String> notes, List<MessageView> views, String text, String link, int expandsTo) {}
 
     /** The page before anything is put in, for some messages to choose from. */
     public static ExplainPage blank(List<MessageSchema> messages) {
         return new ExplainPage(
                 "",
-                "",
-                "",
-                true,
+                MessageChoice.AUTOMATIC,
                 named(messages, MessageType.REQUEST).sorted().toList(),
                 named(messages, MessageType.RESPONSE).sorted().toList(),
                 messages.stream()
@@ -48,8 +50,7 @@ public record ExplainPage(
                         .map(MessageSchema::name)
                         .toList(),
                 "",
-                List.of(),
-                List.of());
+                null);
     }
 
     private static Stream<String> named(List<MessageSchema> messages, MessageType type) {
@@ -57,23 +58,17 @@ public record ExplainPage(
     }
 
     /** The same page for what was put in. */
-    public ExplainPage with(String newInput, String newMessage, String newVersion, boolean newFrame) {
-        return new ExplainPage(
-                newInput, newMessage, newVersion, newFrame, requests, responses, others, error, notes, views);
+    public ExplainPage with(String newInput, MessageChoice newChoice) {
+        return new ExplainPage(newInput, newChoice, requests, responses, others, error, result);
     }
 
     /** The same page with the reason why nothing is explained. */
     public ExplainPage refused(String reason) {
-        return new ExplainPage(input, message, version, frame, requests, responses, others, reason, notes, views);
+        return new ExplainPage(input, choice, requests, responses, others, reason, result);
     }
 
-    /** The same page with explanations. */
-    public ExplainPage explained(List<String> newNotes, List<MessageView> newViews) {
-        return new ExplainPage(input, message, version, frame, requests, responses, others, error, newNotes, newViews);
-    }
-
-    /** The same page, without an input that would take a browser long to show. */
-    public ExplainPage withoutLongInput() {
-        return input.length() <= LONGEST_INPUT ? this : with("", message, version, frame);
+    /** The same page with an explanation. */
+    public ExplainPage explained(Result newResult) {
+        return new ExplainPage(input, choice, requests, responses, others, error, newResult);
     }
 }

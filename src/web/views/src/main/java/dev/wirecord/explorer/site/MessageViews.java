@@ -26,6 +26,9 @@ public final class MessageViews {
     /** The longest message that is shown whole unless somebody asks: browsers take long for thousands of bytes. */
     public static final int LONGEST_WHOLE = 4 * 1024;
 
+    /** Input with more bytes is long: each byte is a cell that a browser has to lay out. */
+    public static final int MAX_CELLS = 16 * 1024;
+
     /** How many elements of a list the tree of a longer message has at each end. */
     public static final int ELEMENTS = 3;
 

@@ -3,6 +3,7 @@ package dev.wirecord.explorer.site;
 import dev.wirecord.codec.Api;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.facts.CustomNames;
+import dev.wirecord.explorer.input.MessageChoice;
 import dev.wirecord.explorer.names.AmbiguousNames;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
 import dev.wirecord.logical.MessageAbout;
@@ -148,7 +149,7 @@ public final class Site {
         ExplainPage blank = ExplainPage.blank(
                 subjects().flatMap(subject -> subject.messages().stream()).toList());
         // Without APIs there are no frames, which the form expects by default.
-        return custom && apis.isEmpty() ? blank.with("", "", "", false) : blank;
+        return custom && apis.isEmpty() ? blank.with("", new MessageChoice("", "", false)) : blank;
     }
 
     /** The subjects of pages: APIs by key, then other messages by name. */

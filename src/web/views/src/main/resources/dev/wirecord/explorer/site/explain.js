@@ -10,31 +10,65 @@
 
   const form = document.getElementById("ask");
   const explained = document.getElementById("explained");
-  const fields = ["message", "version", "frame"].map((id) => document.getElementById(id));
   const input = document.getElementById("input");
 
-  /** Explains what is in the form. */
-  function explain(whole) {
-    const [message, version, frame] = fields.map((field) => field.value);
-    const found = wirecord.explainText(input.value, { message, version, frame, whole });
-    refuse(found.error);
-    if (found.error) {
-      return;
-    }
-    explained.innerHTML = found.html;
-    if (found.more || explained.querySelector(".left-out")) {
-      explained.prepend(button("Show all " + found.bytes.length + " bytes", () => explain(true)));
-    }
-    addLink(found.bytes);
-    fold();
-    explained.dispatchEvent(new Event("explained", { bubbles: true }));
+  /** The initial values of the other controls, which a link omits. */
+  const DEFAULTS = Object.fromEntries(["message", "version", "frame"].map((id) => [id, form.elements[id].value]));
+
+  /** The input and the choices that the page shows; null for the empty form. Each history entry has one as its state. */
+  let shown = null;
+
+  /** Explains what is in the form, in a new history entry. */
+  function submit() {
+    const state = { input: input.value, whole: false };
+    Object.keys(DEFAULTS).forEach((id) => (state[id] = form.elements[id].value));
+    visit(state);
   }
 
-  /** Leaves the room to the explanation, as the page of a server does. */
-  function fold() {
+  function visit(state) {
+    try {
+      history.pushState(state, "", pageAddress());
+    } catch (e) {
+      // Browsers limit the size of a state. A reload then shows the empty form, and not an earlier message.
+      history.pushState(null, "", pageAddress());
+    }
+    show(state);
+    if (explained.hasChildNodes()) {
+      // The button that had the focus is gone or folded away.
+      explained.focus({ preventScroll: true });
+    }
+  }
+
+  function pageAddress() {
+    return location.pathname + location.search;
+  }
+
+  /** Makes the form, the explanation and the address match a state. */
+  function show(state) {
+    shown = state;
+    input.value = state ? state.input : "";
+    Object.keys(DEFAULTS).forEach((id) => (form.elements[id].value = (state || DEFAULTS)[id]));
+    explained.replaceChildren();
+    const found = state ? wirecord.explainText(state.input, state) : {};
+    refuse(found.error);
+    fold(Boolean(found.html));
+    if (found.html) {
+      explained.innerHTML = found.html;
+      if (found.more || explained.querySelector(".left-out")) {
+        explained.prepend(showAllButton(found.bytes.length));
+      }
+      explained.dispatchEvent(new Event("explained", { bubbles: true }));
+    }
+    if (state) {
+      addLink(state);
+    }
+  }
+
+  /** Leaves the room to an explanation, as the served page does. */
+  function fold(isFolded) {
     const again = form.closest("details");
-    again.open = false;
-    again.querySelector("summary").textContent = "Change the input";
+    again.open = !isFolded;
+    again.querySelector("summary").textContent = isFolded ? "Change the input" : "Your message";
   }
 
   /** Says beside the box why nothing is explained; or that there is no reason any more. */
@@ -54,7 +88,7 @@
       input.parentElement.after(error);
       explained.replaceChildren();
       // The error is inside the form, which an earlier explanation has collapsed.
-      form.closest("details").open = true;
+      fold(false);
     }
   }
 
@@ -65,58 +99,83 @@
     return element;
   }
 
-  function button(text, action) {
-    const element = document.createElement("button");
-    element.type = "button";
-    element.textContent = text;
-    element.addEventListener("click", action);
-    return element;
+  function showAllButton(size) {
+    const button = document.createElement("button");
+    button.type = "button";
+    button.id = "all";
+    button.textContent = "Show all " + size + " bytes";
+    button.addEventListener("click", () => visit({ ...shown, whole: true }));
+    const place = paragraph("", "");
+    place.append(button);
+    return place;
   }
 
-  /** The link holds the bytes behind its hash sign, which browsers send to no server. */
-  async function addLink(bytes) {
-    const shown = explained.lastChild;
-    const query = new URLSearchParams();
-    const packed = await pipe(bytes, new CompressionStream("deflate-raw"), MOST_LINKED);
-    if (explained.lastChild !== shown) {
+  /** Puts a state into the URL fragment, which browsers send to no server, and links to it. */
+  async function addLink(state) {
+    const query = new URLSearchParams(Object.keys(DEFAULTS).filter((id) => state[id] !== DEFAULTS[id]).map((id) => [id, state[id]]));
+    if (state.whole) {
+      query.set("whole", "yes");
+    }
+    const text = new TextEncoder().encode(state.input);
+    // The input comes last, so that any truncation makes the link invalid.
+    query.set("input", text.length > MOST_LINKED ? "" : toText(await pipe(text, new CompressionStream("deflate-raw"), Infinity)));
+    if (shown !== state) {
       return; // newer input has replaced the explanation
     }
-    const isShorter = packed.length < bytes.length;
-    query.set(isShorter ? "deflated" : "bytes", toText(isShorter ? packed : bytes));
-    fields.filter((field) => field.value !== "" && field.value !== "yes").forEach((field) => query.set(field.id, field.value));
-    const place = paragraph("", "quiet");
-    if (query.toString().length > LONGEST_LINK) {
-      place.textContent = "A link to this message would be too long to share.";
-    } else {
+    const place = paragraph("A link to this message would be too long to share.", "quiet");
+    if (text.length <= MOST_LINKED && query.toString().length <= LONGEST_LINK) {
+      history.replaceState(state, "", "#" + query);
       const link = document.createElement("a");
       link.href = "#" + query;
       link.id = "link";
       link.textContent = "Link to this message";
-      place.append(link, " (the URL contains its bytes).");
+      place.replaceChildren(link, " (the URL contains your input).");
     }
-    explained.prepend(place);
+    if (explained.hasChildNodes()) {
+      explained.prepend(place);
+    }
   }
 
-  /** Explains what the address holds, if it does. */
-  async function open() {
-    const query = new URLSearchParams(location.hash.slice(1));
-    const isPacked = query.has("deflated");
-    if (!isPacked && !query.has("bytes")) {
-      return;
-    }
+  /** Shows the current history entry. One that came from a link has no state yet. */
+  async function restore() {
+    const address = location.href;
     try {
-      let bytes = fromText(query.get(isPacked ? "deflated" : "bytes"));
-      bytes = isPacked ? await pipe(bytes, new DecompressionStream("deflate-raw"), MOST_LINKED) : bytes;
-      fields.forEach((field) => (field.value = query.get(field.id) || (field.id === "frame" ? "yes" : "")));
-      show(Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join(""));
+      const state = history.state || (await linkedState());
+      if (location.href === address) {
+        show(state);
+      }
     } catch (e) {
+      show(null);
       refuse("The link is invalid: it was probably truncated.");
     }
   }
 
-  function show(text) {
-    input.value = text;
-    explain(false);
+  /** Returns the state in the URL fragment, or null. Saved links may have the bytes, plain or deflated, instead of the input. */
+  async function linkedState() {
+    const query = new URLSearchParams(location.hash.slice(1));
+    const name = ["input", "deflated", "bytes"].find((each) => query.has(each));
+    if (!name) {
+      return null;
+    }
+    let bytes = fromText(query.get(name));
+    bytes = name === "bytes" ? bytes : await pipe(bytes, new DecompressionStream("deflate-raw"), MOST_LINKED);
+    const text = name === "input"
+      ? new TextDecoder().decode(bytes)
+      : Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+    const state = { input: text, whole: query.get("whole") === "yes" };
+    Object.keys(DEFAULTS).forEach((id) => (state[id] = query.get(id) ?? DEFAULTS[id]));
+    return state;
+  }
+
+  /** Follows a link within the page without navigating, which would replace the input in the URL fragment. */
+  function followInPage(event) {
+    const link = event.target.closest("a[href^='#']");
+    const target = link && document.getElementById(link.hash.slice(1));
+    if (target) {
+      event.preventDefault();
+      target.scrollIntoView({ block: target.matches("[role=gridcell]") ? "center" : "start" });
+      target.focus({ preventScroll: true });
+    }
   }
 
   /** What a stream makes of bytes. */
@@ -152,21 +211,19 @@
       refuse(file.name + " cannot be read: " + e.message);
       return;
     }
-    show(wirecord.textOf(new Uint8Array(content)));
+    input.value = wirecord.textOf(new Uint8Array(content));
+    submit();
   }
 
   form.closest("details").hidden = false;
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    explain(false);
-    if (explained.hasChildNodes()) {
-      // The button is folded away now.
-      explained.focus({ preventScroll: true });
-    }
+    submit();
   });
   document.getElementById("file").addEventListener("change", (event) => {
     if (event.target.files.length > 0) {
-      read(event.target.files[0]);
+      // The file's content is in the text area now, and may be edited there.
+      read(event.target.files[0]).then(() => (event.target.value = ""));
     }
   });
   addEventListener("dragover", (event) => event.preventDefault());
@@ -176,12 +233,7 @@
       read(event.dataTransfer.files[0]);
     }
   });
-  addEventListener("hashchange", open);
-  open();
-  // Browsers fill the form in again for those who come back to the page, after it has loaded.
-  addEventListener("pageshow", () => {
-    if (input.value !== "" && !explained.hasChildNodes() && !/\b(bytes|deflated)=/.test(location.hash)) {
-      explain(false);
-    }
-  });
+  document.addEventListener("click", followInPage);
+  addEventListener("popstate", restore);
+  restore();
 })();

@@ -39,7 +39,8 @@ class MalformedResponseTest {
     void withoutItsRequestTheHintNamesTheOptionOrTheFormField(String response) {
         List<String> advice = explain(response).get(0).advice();
         GivenBytes given = GivenBytes.raw(HexFormat.of().parseHex(response.replace(" ", "")));
-        List<String> notes = FoundMessages.in(given, REGISTRY, (registry, size) -> new Explainer(registry), 1)
+        List<String> notes = FoundMessages.in(
+                        given, MessageChoice.AUTOMATIC, REGISTRY, (registry, size) -> new Explainer(registry), 1)
                 .notes();
 
         assertEquals(

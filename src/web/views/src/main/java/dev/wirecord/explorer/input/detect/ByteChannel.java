@@ -91,6 +91,12 @@ public final class ByteChannel {
         return size < 0 || size > there - SIZE_PREFIX ? all.length : position + SIZE_PREFIX + size;
     }
 
+    /** Returns whether a size prefix at an offset from the current position is followed by that many bytes, and at least 4. */
+    private boolean hasWholeFrame(int offset) {
+        int available = remaining() - offset - SIZE_PREFIX;
+        return available >= 0 && intAt(offset) >= Integer.BYTES && intAt(offset) <= available;
+    }
+
     /** Returns the int32 at an offset from the current position. */
     int intAt(int offset) {
         return BigEndian.getInt(all(), position + offset);
@@ -107,6 +113,16 @@ public final class ByteChannel {
     /** The next frame. */
     public byte[] frame() {
         return Arrays.copyOfRange(all(), position, frameEnd());
+    }
+
+    /**
+     * Consumes a malformed frame. Its size may be wrong too, so all remaining bytes are returned unless a whole frame
+     * follows.
+     */
+    public byte[] takeMalformed() {
+        byte[] taken = hasWholeFrame(0) && hasWholeFrame(frameEnd() - position) ? frame() : rest();
+        skip(taken.length);
+        return taken;
     }
 
     /** Everything from the next frame on. */

@@ -25,8 +25,10 @@ import java.util.Optional;
  */
 public final class ResponseFinder {
 
-    /** The advice that names the command's options after a guess. */
-    public static final String SELECT_HINT = "Select one with --response --api NAME --version N.";
+    /** The part of the advice that names the command's options. */
+    public static final String OPTIONS = "with --response --api NAME --version N";
+
+    private static final String SELECT_HINT = "Select one " + OPTIONS + ".";
 
     private static final int SIZE_PREFIX = Integer.BYTES;
     private static final int SHORTEST = 2 * Integer.BYTES;
@@ -92,8 +94,7 @@ public final class ResponseFinder {
     }
 
     private static String advice(List<Candidate> candidates) {
-        return "The bytes are a valid response for " + list(candidates)
-                + ": select one with --response --api NAME --version N.";
+        return "The bytes are a valid response for " + list(candidates) + ": select one " + OPTIONS + ".";
     }
 
     private static String name(Candidate found, String perhaps) {

@@ -24,6 +24,9 @@ public final class ValueFinder {
     /** The advice that names the command's options after a guess. */
     public static final String SELECT_HINT = "Select the message with --prefixed --api NAME.";
 
+    /** The advice for a value whose message is unknown. */
+    public static final String LOAD_HINT = "Load its message with --class-path or --schemas.";
+
     private static final int MAX_NAMED = 5;
 
     private final byte[] bytes;
@@ -91,7 +94,7 @@ public final class ValueFinder {
 
     private String missingSchema() {
         return "This may be a record key or value with the version prefix " + BigEndian.getShort(bytes, 0)
-                + ", but no custom message has that version. Load its message with --class-path or --schemas.";
+                + ", but no custom message has that version. " + LOAD_HINT;
     }
 
     /** Explains a key or value of a known message. A newline may follow it, as kcat appends one. */

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.input.text;
 
+import dev.wirecord.explorer.text.CodeFence;
 import java.util.Arrays;
 
 /** Splits text into lines, and normalizes the Unicode spaces of web pages and word processors to ASCII. */
@@ -73,9 +74,9 @@ public final class TextLines {
         return at;
     }
 
-    /** Removes terminal colors, and replaces each CR that is not part of CRLF with LF. */
+    /** Removes terminal colors and a Markdown code fence, and replaces each CR that is not part of CRLF with LF. */
     public static String normalize(String given) {
-        String text = TerminalColors.strip(given);
+        String text = CodeFence.strip(TerminalColors.strip(given));
         if (text.indexOf('\r') < 0) {
             return text;
         }

@@ -1,0 +1,279 @@
+package dev.wirecord.explorer.browser;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The choices, the advice and the address of the page "Explain bytes". */
+@ExtendWith(InstalledBrowser.class)
+@Tag("browser")
+@ParameterizedClass
+@EnumSource(BothSites.class)
+class ExplainFormTest {
+
+    private static final String API_VERSIONS = "0000000e 0012 0000 00000007 0004 74657374";
+    private static final String HEARTBEAT = "00000017 000c 0004 0000002a 0002 6d65 00 02 67 00000001 02 6d 00 00";
+
+    /** A Heartbeat request whose group id has a length of 30. */
+    private static final String MALFORMED = HEARTBEAT.replace("02 67", "1f 67");
+
+    private static final String TWO_RESPONSES = "00000006 00000007 0000 00000006 00000008 001b";
+    private static final String BODY_ONLY = "the body only";
+
+    private static final Browser browser = Browser.shared();
+
+    @Parameter
+    BothSites site;
+
+    @BeforeEach
+    void open() {
+        browser.consoleMessages();
+        site.open("explain.html");
+    }
+
+    private static void unfold() {
+        browser.script("document.querySelector('.again').open = true");
+    }
+
+    private static void choose(String message, String version) {
+        unfold();
+        browser.choose("#message", message);
+        browser.element("#version").clear();
+        browser.element("#version").sendKeys(version);
+    }
+
+    private static void explain(String input) {
+        unfold();
+        browser.script("document.getElementById('input').value = arguments[0]", input);
+        click("form button");
+    }
+
+    /** Clicks a button, and waits for a new error or an explanation with its link. */
+    private static void click(String button) {
+        String result = "#error, main p.quiet:not(.message *)";
+        browser.script("document.querySelectorAll(arguments[0]).forEach((each) => each.remove())", result);
+        browser.element(button).click();
+        browser.await(() -> !browser.elements(result).isEmpty());
+    }
+
+    /** Returns the name and version of each message. */
+    private static List<String> messages() {
+        return browser.visibleTexts(".title").stream()
+                .map(title -> title.split(",", -1)[0])
+                .toList();
+    }
+
+    private static void awaitShown(String input, String... messages) {
+        browser.await(() -> messages().equals(List.of(messages)));
+        assertEquals(input, value("#input"));
+    }
+
+    private static String value(String control) {
+        return browser.element(control).getDomProperty("value");
+    }
+
+    private static String notes() {
+        return String.join("\n", browser.visibleTexts("p[role=status]"));
+    }
+
+    /** Returns a SaslAuthenticate request v0 with a random token, which does not compress. */
+    private static String token(int length) {
+        byte[] token = new byte[length];
+        new Random(1).nextBytes(token);
+        return request(token);
+    }
+
+    private static String request(byte[] token) {
+        return "%08x 0024 0000 00000007 ffff %08x ".formatted(token.length + 14, token.length)
+                + HexFormat.of().formatHex(token);
+    }
+
+    @Test
+    void showsEveryFrameOfAChosenResponse() {
+        choose("HeartbeatResponse", "0");
+        explain(TWO_RESPONSES);
+
+        assertEquals(List.of("HeartbeatResponse v0", "HeartbeatResponse v0"), messages());
+        assertTrue(browser.text("#message2 .tree").contains("REBALANCE_IN_PROGRESS"));
+    }
+
+    @Test
+    void showsTheFramesAfterAChosenRequest() {
+        choose("HeartbeatRequest", "");
+        explain(HEARTBEAT + " 0000000c 0000002a 00 00000000 001b 00 " + API_VERSIONS);
+
+        assertEquals(List.of("HeartbeatRequest v4", "HeartbeatResponse v4", "ApiVersionsRequest v0"), messages());
+        assertTrue(notes().contains("applies to the first frame"), notes());
+    }
+
+    @Test
+    void showsTheFramesAfterAMalformedRequest() {
+        explain(MALFORMED + " " + API_VERSIONS);
+
+        assertEquals(List.of("HeartbeatRequest v4", "ApiVersionsRequest v0"), messages());
+    }
+
+    @Test
+    void rejectsAChoiceThatItCannotApply() {
+        browser.choose("#frame", BODY_ONLY);
+        explain("000167 00000001 00016d");
+        assertEquals("A body does not identify its message: choose one under Message.", browser.text("#error"));
+
+        browser.choose("#frame", "size, header and body");
+        choose("FetchRequest", "");
+        explain(API_VERSIONS);
+        assertTrue(browser.text("#error")
+                .startsWith("FetchRequest is chosen, but the request header has API key 18 (ApiVersions)"));
+
+        choose("ApiVersionsRequest", "3");
+        explain(API_VERSIONS);
+        assertTrue(browser.text("#error").startsWith("ApiVersionsRequest v3 is chosen"), browser.text("#error"));
+
+        choose("Detect automatically", "3");
+        explain(API_VERSIONS);
+        assertTrue(browser.text("#error").startsWith("A version needs a message"), browser.text("#error"));
+        assertEquals(List.of(), messages());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void showsAllBytesOnRequestAndAfterAReload(boolean fitsInALink) {
+        String input = fitsInALink ? request(new byte[6000]) : token(6000);
+        explain(input);
+        assertFalse(browser.elements(".left-out").isEmpty());
+        assertEquals("Show all 6018 bytes", browser.text("#all"));
+
+        click("#all");
+        assertEquals(6018L, browser.script("return document.querySelectorAll('[role=gridcell]').length"));
+
+        browser.reload();
+        awaitShown(input, "SaslAuthenticateRequest v0");
+        assertEquals(List.of(), browser.elements(".left-out, #all"));
+    }
+
+    @Test
+    void advisesInTheWordsOfThePage() {
+        explain("");
+        assertEquals("The input is empty. Paste bytes, or choose a file.", browser.text("#error"));
+
+        for (String input : List.of("000167 00000001 00016d", "00000006 00000007 001b", "0000 0000 0000 0000 ff")) {
+            explain(input);
+            assertFalse(notes().contains("--api"), notes());
+        }
+        choose("FetchResponse", "12");
+        explain("00000006 00000007 001b");
+        assertTrue(notes().contains("select one under Message"), notes());
+    }
+
+    @Test
+    void pointsToTheCommandForACapture(@TempDir Path folder) throws IOException {
+        String header = "d4c3b2a1 0200 0400 00000000 00000000 00000400 01000000";
+        byte[] pcap = HexFormat.of().parseHex((header + "cafe".repeat(100)).replace(" ", ""));
+        choose("FetchResponse", "");
+        browser.element("#file")
+                .sendKeys(Files.write(folder.resolve("kafka.pcap"), pcap).toString());
+        if (site == BothSites.SERVED) {
+            click("form button");
+        }
+        browser.await(() -> !browser.elements("#error").isEmpty());
+
+        assertTrue(browser.text("#error").contains("wirecord explain --site DIR FILE"), browser.text("#error"));
+        assertFalse(value("#input").contains("cafe"), "the traffic stays out of the form and the address");
+    }
+
+    @Test
+    void readsHexInACodeFence() {
+        explain("```hex\n" + HEARTBEAT + "\n```\n");
+
+        assertEquals(List.of("HeartbeatRequest v4"), messages());
+    }
+
+    @Test
+    void theAddressHasTheMessageThatIsShown() {
+        explain(HEARTBEAT);
+        browser.element("#link").click();
+        awaitShown(HEARTBEAT, "HeartbeatRequest v4");
+        choose("HeartbeatResponse", "0");
+        explain(TWO_RESPONSES);
+        String address = browser.address();
+        assertEquals(address, browser.element("#link").getDomProperty("href"));
+
+        browser.reload();
+        awaitShown(TWO_RESPONSES, "HeartbeatResponse v0", "HeartbeatResponse v0");
+
+        site.open("errors.html");
+        browser.open(address);
+        awaitShown(TWO_RESPONSES, "HeartbeatResponse v0", "HeartbeatResponse v0");
+        assertEquals(List.of("HeartbeatResponse", "0"), List.of(value("#message"), value("#version")));
+        assertEquals(List.of(), browser.consoleMessages());
+    }
+
+    @Test
+    void backRestoresTheInputAndTheChoices() {
+        explain(HEARTBEAT);
+        choose("HeartbeatResponse", "0");
+        explain(TWO_RESPONSES);
+        browser.element("a[href='errors.html']").click();
+        browser.await(() -> browser.title().equals("Error codes"));
+
+        browser.back();
+        awaitShown(TWO_RESPONSES, "HeartbeatResponse v0", "HeartbeatResponse v0");
+        browser.back();
+        awaitShown(HEARTBEAT, "HeartbeatRequest v4");
+        assertEquals(List.of("", ""), List.of(value("#message"), value("#version")));
+        browser.back();
+        awaitShown("");
+    }
+
+    @Test
+    void backRestoresInputThatIsTooLongForALink() {
+        explain(HEARTBEAT);
+        explain(token(9000));
+        assertEquals(List.of(), browser.elements("#link"));
+        assertTrue(browser.address().endsWith("explain.html"), browser.address());
+        browser.element("a[href='errors.html']").click();
+        browser.await(() -> browser.title().equals("Error codes"));
+
+        browser.back();
+        awaitShown(token(9000), "SaslAuthenticateRequest v0");
+    }
+
+    @Test
+    void followingAnErrorKeepsTheInput() {
+        explain(MALFORMED);
+        browser.element("[role=alert] a").click();
+        assertEquals(browser.elements("[role=gridcell]").get(0x12), browser.focused());
+
+        String address = browser.address();
+        site.open("errors.html");
+        browser.open(address);
+        awaitShown(MALFORMED, "HeartbeatRequest v4");
+    }
+
+    @Test
+    void aTruncatedLinkIsAnError() {
+        explain(HEARTBEAT);
+        String address = browser.address();
+
+        browser.open(address.substring(0, address.length() - 12));
+        browser.await(() -> !browser.elements("#error").isEmpty());
+        assertEquals("The link is invalid: it was probably truncated.", browser.text("#error"));
+    }
+}
