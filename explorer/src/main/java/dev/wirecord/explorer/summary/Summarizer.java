@@ -7,6 +7,7 @@ import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.EventLog;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +79,9 @@ public final class Summarizer {
         if (start == null || details.time().isBefore(start)) {
             start = details.time();
         }
-        if (end == null || details.time().isAfter(end)) {
-            end = details.time();
+        Instant last = details.time().plus(details.latency().orElse(Duration.ZERO));
+        if (end == null || last.isAfter(end)) {
+            end = last;
         }
         withErrors += details.errors().isEmpty() ? 0 : 1;
         details.errors().forEach(error -> errors.merge(error.name(), 1L, Long::sum));
