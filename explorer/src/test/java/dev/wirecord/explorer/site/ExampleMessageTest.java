@@ -17,6 +17,8 @@ import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -28,6 +30,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Examples are messages that clusters could have exchanged, and tell something. */
 class ExampleMessageTest {
@@ -111,6 +115,34 @@ class ExampleMessageTest {
         assertEquals(
                 Errors.NOT_LEADER_OR_FOLLOWER.code(),
                 answered.partitions().get(1).errorCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "AddOffsetsToTxn, CONCURRENT_TRANSACTIONS",
+        "Heartbeat, REBALANCE_IN_PROGRESS",
+        "LeaveGroup, UNKNOWN_MEMBER_ID",
+        "DeleteGroups, NOT_COORDINATOR",
+        "ElectLeaders, UNKNOWN_TOPIC_OR_PARTITION"
+    })
+    void aResponseHasOnlyErrorsThatItsApiReturns(String name, Errors error) {
+        Subject api = Subject.apis(REGISTRY).stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        ByteBuffer frame = ByteBuffer.wrap(
+                ExampleMessage.response(REGISTRY, api.first(), api.messages().get(1), api.latest()));
+
+        Set<Errors> errors = new Explainer(REGISTRY)
+                .response(frame, api.apiKey(), api.latest())
+                .root()
+                .walk()
+                .filter(node -> node.name().equals("ErrorCode"))
+                .map(node -> Errors.forCode((Short) node.value()))
+                .filter(each -> each != Errors.NONE)
+                .collect(Collectors.toSet());
+
+        assertEquals(Set.of(error), errors);
     }
 
     @Test

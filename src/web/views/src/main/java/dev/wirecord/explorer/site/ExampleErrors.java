@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.site;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.schema.EntityType;
 import dev.wirecord.schema.FieldHints;
@@ -21,6 +22,7 @@ final class ExampleErrors {
     private static final String PARTITION = "Partition";
 
     private final int version;
+    private final KafkaError ofPartition;
     private final Set<String> asked = new HashSet<>();
     private final Set<EntityType> about = EnumSet.noneOf(EntityType.class);
     private final KafkaError general;
@@ -32,6 +34,16 @@ final class ExampleErrors {
             collect(request.body());
         }
         this.general = request == null ? KafkaError.NONE : general(request);
+        this.ofPartition = ofPartition(request == null ? MessageSchema.NO_API_KEY : request.apiKey());
+    }
+
+    /** Returns the error of a partition. Most APIs never go to its leader, but any can name an unknown one. */
+    private static KafkaError ofPartition(int apiKey) {
+        return switch (apiKey) {
+            case ApiKeys.PRODUCE, ApiKeys.FETCH, ApiKeys.LIST_OFFSETS -> KafkaError.NOT_LEADER_OR_FOLLOWER;
+            case ApiKeys.METADATA -> KafkaError.LEADER_NOT_AVAILABLE;
+            default -> KafkaError.UNKNOWN_TOPIC_OR_PARTITION;
+        };
     }
 
     private void collect(StructSchema struct) {
@@ -47,11 +59,15 @@ final class ExampleErrors {
     }
 
     private KafkaError general(MessageSchema request) {
-        if (about.contains(EntityType.GROUP_ID)) {
-            return asked.contains("MemberId") ? KafkaError.REBALANCE_IN_PROGRESS : KafkaError.NON_EMPTY_GROUP;
-        }
+        // The transaction coordinator handles a request that names both a transaction and a group.
         if (about.contains(EntityType.TRANSACTIONAL_ID)) {
             return KafkaError.CONCURRENT_TRANSACTIONS;
+        }
+        if (about.contains(EntityType.GROUP_ID)) {
+            if (asked.stream().anyMatch(name -> name.startsWith("GenerationId"))) {
+                return KafkaError.REBALANCE_IN_PROGRESS;
+            }
+            return asked.contains("MemberId") ? KafkaError.UNKNOWN_MEMBER_ID : KafkaError.NOT_COORDINATOR;
         }
         if (about.contains(EntityType.TOPIC_NAME)) {
             return request.name().startsWith("CreateTopics")
@@ -82,12 +98,7 @@ final class ExampleErrors {
     private KafkaError ofElement(StructSchema struct) {
         boolean isPartition = struct.name().contains(PARTITION)
                 || struct.fields().stream().anyMatch(field -> field.name().startsWith(PARTITION));
-        if (!isPartition || about.contains(EntityType.GROUP_ID)) {
-            return isPartition ? KafkaError.UNKNOWN_TOPIC_OR_PARTITION : general;
-        }
-        return struct.fields().stream().anyMatch(field -> field.name().equals("LeaderId"))
-                ? KafkaError.LEADER_NOT_AVAILABLE
-                : KafkaError.NOT_LEADER_OR_FOLLOWER;
+        return isPartition ? ofPartition : general;
     }
 
     static boolean isCode(FieldSchema field) {
