@@ -95,7 +95,7 @@ class TimelineTest {
         awaitExplanation();
 
         String number = browser.element(ROWS + ".open").getDomAttribute("id");
-        assertTrue(browser.address().endsWith("index.html#" + number), browser.address());
+        assertTrue(browser.address().endsWith("index.html?api=Produce&error=any#" + number), browser.address());
         assertTrue(browser.text("#request-" + number + " .tree").contains("two apples"));
         assertTrue(browser.text("#response-" + number + " .tree").contains("6 (NOT_LEADER_OR_FOLLOWER)"));
         browser.press(Keys.ESCAPE);
@@ -128,6 +128,55 @@ class TimelineTest {
 
         assertEquals("2", browser.element(ROWS + ".open").getDomAttribute("id"));
         assertTrue(browser.element("#response-2").isDisplayed());
+    }
+
+    private static void awaitErrorsOnly() {
+        browser.await(() -> browser.visibleTexts(ROWS).size() == 1);
+        assertEquals("any", browser.element("#error").getDomProperty("value"));
+        assertEquals("true", browser.element("#wrong").getDomAttribute("aria-pressed"));
+    }
+
+    @Test
+    void filtersSurviveBackAndReload() {
+        int all = browser.visibleTexts(ROWS).size();
+        browser.element("#wrong").click();
+
+        browser.element("a[href='assets/licenses.txt']").click();
+        browser.await(() -> browser.address().endsWith("licenses.txt"));
+        browser.back();
+        awaitErrorsOnly();
+
+        browser.reload();
+        awaitErrorsOnly();
+
+        // A link to a hidden row clears the filters, but only for its own history entry.
+        browser.script("location.hash = '#1'");
+        awaitExplanation();
+        assertEquals(all, browser.visibleTexts(ROWS).size());
+        assertEquals("", browser.element("#error").getDomProperty("value"));
+        browser.back();
+        awaitErrorsOnly();
+    }
+
+    @Test
+    void aRowThatIsHiddenOrClosedLeavesTheAddress() {
+        browser.element(ROWS + " > a").click();
+        awaitExplanation();
+        browser.press(Keys.ESCAPE);
+        assertTrue(browser.address().endsWith("index.html"), browser.address());
+
+        browser.element(ROWS + " > a").click();
+        browser.element("#wrong").click();
+        browser.reload();
+        awaitErrorsOnly();
+    }
+
+    @Test
+    void aLinkWithinAnExplanationOpensItsExchangeAfterAReload() {
+        browser.open(folder, "index.html#response-2-tree");
+        awaitExplanation();
+
+        assertEquals("2", browser.element(ROWS + ".open").getDomAttribute("id"));
     }
 
     @Test

@@ -12,6 +12,8 @@
   // The filters for brokers, topics and groups, whose values are the keys in a row's data-keys.
   const keyed = Array.from(form.querySelectorAll(".keyed"));
 
+  const controls = [api, client, ...keyed, error, words];
+
   let reachable = rows[0];
 
   /** Returns the values that filters match; they are read from the row on first use. */
@@ -88,9 +90,40 @@
     reachable = row;
   }
 
-  function showAll() {
-    form.reset();
+  /** Returns the row that the URL fragment names, also for a part of its explanation; otherwise null. */
+  function linkedRow() {
+    const [, number] = /^#(?:(?:request|response)-)?(\d+)(?:-.+)?$/.exec(location.hash) || [];
+    return number ? document.getElementById(number) : null;
+  }
+
+  /** Puts the filters and a fragment into the address, for Back, reloads and links. */
+  function remember(fragment) {
+    const query = new URLSearchParams(controls.filter((control) => control.value).map((control) => [control.id, control.value]));
+    try {
+      history.replaceState(null, "", location.pathname + (query.toString() ? "?" + query : "") + fragment);
+    } catch (e) {
+      // Browsers refuse frequent changes.
+    }
+  }
+
+  /** Applies changed filters. A fragment that names a hidden row is dropped, because it would reset them on a reload. */
+  function changeFilters() {
     filter();
+    const row = linkedRow();
+    remember(row && row.hidden ? "" : location.hash);
+  }
+
+  /** Makes the filters and the open row match the address. */
+  function restore() {
+    const query = new URLSearchParams(location.search);
+    for (const control of controls) {
+      control.value = query.get(control.id) || "";
+      if (control.selectedIndex < 0) {
+        control.value = "";
+      }
+    }
+    filter();
+    go();
   }
 
   /** Runs a script from the page's directory. */
@@ -220,6 +253,9 @@
     row.parentElement.classList.toggle("open", row.parentElement.querySelector(".row.open") !== null);
     row.querySelector(".exchange").remove();
     row.firstElementChild.setAttribute("aria-expanded", "false");
+    if (linkedRow() === row) {
+      remember("");
+    }
   }
 
   function focus(row) {
@@ -229,18 +265,21 @@
 
   /** Scrolls to the exchange in the URL fragment, and opens it. */
   async function go() {
-    const [, part, number] = /^#(?:(request|response)-)?(\d+)$/.exec(location.hash) || [];
-    const row = number && document.getElementById(number);
+    const row = linkedRow();
     if (!row) {
       return;
     }
     if (row.hidden) {
-      showAll();
+      form.reset();
+      changeFilters();
+    }
+    if (row.classList.contains("open") && /-\d+-/.test(location.hash)) {
+      return; // the browser follows a link within an explanation
     }
     focus(row);
     row.scrollIntoView();
     await open(row);
-    (part && document.getElementById(part + "-" + number) || row).scrollIntoView();
+    (document.getElementById(location.hash.slice(1)) || row).scrollIntoView();
   }
 
   list.addEventListener("click", (event) => {
@@ -255,7 +294,7 @@
       close(row);
     } else {
       // Setting location.hash would scroll.
-      history.replaceState(null, "", "#" + row.id);
+      remember("#" + row.id);
       open(row);
     }
   });
@@ -298,21 +337,20 @@
   if (wrong) {
     wrong.addEventListener("click", () => {
       error.value = error.value === "any" ? "" : "any";
-      filter();
+      changeFilters();
     });
   }
-  words.addEventListener("input", filter);
-  form.addEventListener("change", filter);
+  words.addEventListener("input", changeFilters);
+  form.addEventListener("change", changeFilters);
   form.addEventListener("submit", (event) => event.preventDefault());
   form.hidden = false;
   reach(reachable);
-  filter();
-  addEventListener("hashchange", go);
-  // A link to the current fragment fires no hashchange event.
+  addEventListener("popstate", restore);
+  // Not all browsers fire an event for a link to the current fragment.
   document.querySelectorAll(".findings a, .found a, .bars a").forEach((each) => each.addEventListener("click", () => {
     if (each.getAttribute("href") === location.hash) {
       go();
     }
   }));
-  go();
+  restore();
 })();
