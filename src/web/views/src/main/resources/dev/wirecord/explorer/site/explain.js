@@ -58,8 +58,7 @@
         explained.prepend(showAllButton(found.bytes.length));
       }
       explained.dispatchEvent(new Event("explained", { bubbles: true }));
-    }
-    if (state) {
+      // Rejected input, such as a SASL token or a mistaken paste, stays out of the address.
       addLink(state);
     }
   }
@@ -131,9 +130,7 @@
       link.textContent = "Link to this message";
       place.replaceChildren(link, " (the URL contains your input).");
     }
-    if (explained.hasChildNodes()) {
-      explained.prepend(place);
-    }
+    explained.prepend(place);
   }
 
   /** Shows the current history entry. One that came from a link has no state yet. */
