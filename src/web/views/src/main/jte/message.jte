@@ -2,6 +2,7 @@
 @import gg.jte.support.ForSupport
 @param MessageView message
 !{var id = message.id();}
+!{var anchors = message.anchors();}
 <section class="message@if(message.isLong()) long@endif" id="${id}" aria-labelledby="${id}-heading" data-schema="${message.schemaOf()}">
 <header>
 <h2 id="${id}-heading">${message.heading()}</h2>
@@ -41,7 +42,7 @@
 <h3 class="hidden" id="${id}-fields">Object tree</h3>
 <div class="tree code" role="tree" id="${id}-tree" aria-labelledby="${id}-fields" tabindex="-1">
 @for(var row : message.tree())
-<div role="treeitem" aria-level="${row.level()}" class="${row.section()}@if(row.failed()) failed@endif" data-part="${row.part()}" data-bytes="${row.offset()}-${row.end()}" data-field="${row.field().isEmpty() ? null : row.field()}"><span class="name"><i aria-hidden="true">${row.branch()}</i><b>${row.name()}</b></span> <span class="cells"><span class="type">${row.type()}</span> <span class="value">${row.value()}</span> <span class="place">${row.place()}</span> <span class="note">${row.note()}</span></span></div>
+<div role="treeitem" id="${anchors.take(row.field())}" aria-level="${row.level()}" class="${row.section()}@if(row.failed()) failed@endif" data-part="${row.part()}" data-bytes="${row.offset()}-${row.end()}" data-field="${row.field().isEmpty() ? null : row.field()}"><span class="name"><i aria-hidden="true">${row.branch()}</i><b>${row.name()}</b></span> <span class="cells"><span class="type">${row.type()}</span> <span class="value">${row.value()}</span> <span class="place">${row.place()}</span> <span class="note">${row.note()}</span></span></div>
 @endfor
 </div>
 @if(!message.schema().isEmpty())
@@ -49,7 +50,7 @@
 <p class="quiet">In Kafka's message schema format, JSON with comments. Fields that version ${message.version()} lacks are struck out.</p>
 <div class="schema code" role="list" aria-labelledby="${id}-schema">
 @for(var row : message.schema())
-<div role="listitem" class="d${row.depth()}@if(row.comment()) comment@endif@if(row.absent()) absent@endif" data-field="${row.field().isEmpty() ? null : row.field()}">@template.prose(text = row.text())@if(row.absent() && row.first()) <span class="tag">not in v${message.version()}</span>@endif</div>
+<div role="listitem" id="${anchors.take(row.field())}" class="d${row.depth()}@if(row.comment()) comment@endif@if(row.absent()) absent@endif" data-field="${row.field().isEmpty() ? null : row.field()}">@template.prose(text = row.text())@if(row.absent() && row.first()) <span class="tag">not in v${message.version()}</span>@endif</div>
 @endfor
 </div>
 @endif

@@ -4,9 +4,11 @@
 @param boolean live
 @param boolean custom = false
 @param Map<String, String> messageNames = Map.of()
-@template.layout(custom = custom, title = "Search", description = custom ? "Search messages and fields." : "Search APIs, fields, errors and KIPs.", content = @`
+@template.layout(custom = custom, title = "Search", description = custom ? "Search messages and fields." : "Search APIs, fields, errors and KIPs.", head = custom ? null : @`
+<script src="assets/explainer.js" defer></script>
+`, content = @`
 <h1>Search</h1>
-<form class="search" id="search" action="search.html" hidden="${!live}" data-answered="${page.query().isBlank() ? null : "yes"}">
+<form class="search" id="search" action="search.html" hidden="${!live}">
 <label for="query">Find ${custom ? "messages and fields" : "APIs, fields, errors and KIPs"} by words in their names</label>
 <input type="search" id="query" name="q" value="${page.query()}" autocomplete="off" spellcheck="false" aria-describedby="found" aria-keyshortcuts="/">
 <p id="found" role="status" data-thing="result">@if(page.isEmpty())No results.@endif</p>
@@ -18,7 +20,7 @@
 <thead><tr><th scope="col">Name</th>@if(hasKeys)<th scope="col">Key</th>@endif</tr></thead>
 <tbody>
 @for(var message : page.messages())
-<tr class="entry" data-messages="${messageNames.get(message.key())}"><th scope="row"><a href="${message.file()}">${message.name()}</a></th>@if(hasKeys)<td class="key">${message.key()}</td>@endif</tr>
+<tr class="entry" data-messages="${messageNames.get(message.key())}" hidden="${page.hidden().contains(message.name())}"><th scope="row"><a href="${message.file()}">${message.name()}</a></th>@if(hasKeys)<td class="key">${message.key()}</td>@endif</tr>
 @endfor
 </tbody>
 </table>
@@ -29,7 +31,7 @@
 <thead><tr><th scope="col">Name</th><th scope="col">In</th></tr></thead>
 <tbody>
 @for(var field : page.fields())
-<tr class="entry"><th scope="row">${field.name()}</th><td><ul class="places">@for(var place : field.places())<li><a href="${place.link()}">${place.message()}</a> <span>${place.text()}</span></li>@endfor</ul></td></tr>
+<tr class="entry" hidden="${page.hidden().contains(field.name())}"><th scope="row">${field.name()}</th><td><ul class="places">@for(var place : field.places())<li><a href="${place.link()}">${place.message()}</a> <span>${place.text()}</span></li>@endfor</ul></td></tr>
 @endfor
 </tbody>
 </table>
@@ -40,7 +42,7 @@
 <thead><tr><th scope="col">Name</th><th scope="col">Code</th><th scope="col">Meaning</th></tr></thead>
 <tbody>
 @for(var row : page.errors())
-<tr class="entry"><th scope="row"><a href="errors.html#${row.error().code()}">${row.error().name()}</a> <span class="exception">${row.origin().exception()}</span></th><td class="key">${row.error().code()}</td><td>${row.error().meaning()}</td></tr>
+<tr class="entry" data-error="${row.error().code()}" hidden="${page.hidden().contains(row.error().name())}"><th scope="row"><a href="errors.html#${row.error().code()}">${row.error().name()}</a> <span class="exception">${row.origin().exception()}</span></th><td class="key">${row.error().code()}</td><td>${row.error().meaning()}</td></tr>
 @endfor
 </tbody>
 </table>
@@ -51,7 +53,7 @@
 <thead><tr><th scope="col">Name</th><th scope="col">Mentions in schemas</th></tr></thead>
 <tbody>
 @for(var proposal : page.proposals())
-<tr class="entry" data-prose><th scope="row"><a href="${proposal.address()}">${proposal.name()}</a></th><td><ul class="places">@for(var place : proposal.places())<li><a href="${place.link()}">${place.message()}</a> <span>${place.text()}</span></li>@endfor</ul></td></tr>
+<tr class="entry" data-prose hidden="${page.hidden().contains(proposal.name())}"><th scope="row"><a href="${proposal.address()}">${proposal.name()}</a></th><td><ul class="places">@for(var place : proposal.places())<li><a href="${place.link()}">${place.message()}</a> <span>${place.text()}</span></li>@endfor</ul></td></tr>
 @endfor
 </tbody>
 </table>

@@ -34,7 +34,7 @@
 @endfor
 </ol>
 @if(subject.versions().size() > 1)
-<a class="compare" href="${subject.comparison()}">Compare versions</a>
+<a class="compare" href="${subject.comparison(page.version())}">Compare versions</a>
 @endif
 </nav>
 <dl class="facts">

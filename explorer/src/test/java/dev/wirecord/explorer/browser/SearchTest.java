@@ -1,7 +1,6 @@
 package dev.wirecord.explorer.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.serve.PageServer;
@@ -46,14 +45,24 @@ class SearchTest {
 
         assertEquals("rackId", names().get(0));
         browser.press(Keys.ENTER);
-        browser.await(() -> browser.address().contains("#request"));
+        browser.await(() -> browser.address().contains("#request-"));
     }
 
     @Test
     void theScriptAndTheServerFindTheSame() throws IOException {
         try (PageServer server = PageServer.start(CodecRegistry.load(), 0)) {
             for (String text : List.of(
-                    "topic id", "42", "KIP-516", "TxnOffset", "FetchRequest", "valid", "replica not", "\u00fc")) {
+                    "topic id",
+                    "42",
+                    "KIP-516",
+                    "TxnOffset",
+                    "FetchRequest",
+                    "valid",
+                    "replica not",
+                    "-1",
+                    "error 42",
+                    "kafka.errors.NotLeaderForPartitionException",
+                    "\u00fc")) {
                 browser.open(TestSite.folder(), "search.html");
                 browser.type("/");
                 browser.type(text);
@@ -69,19 +78,6 @@ class SearchTest {
                     browser.allowScripts(true);
                 }
             }
-        }
-    }
-
-    @Test
-    void anAnsweredPageAsksAgain() throws IOException {
-        try (PageServer server = PageServer.start(CodecRegistry.load(), 0)) {
-            browser.open(server.address() + "search.html?q=rack+id");
-            assertTrue(names().contains("rackId"));
-            browser.element("#query").clear();
-            browser.element("#query").sendKeys("leader epoch", Keys.ENTER);
-            browser.await(() -> browser.address().endsWith("?q=leader+epoch"));
-
-            assertTrue(names().contains("leaderEpoch"));
         }
     }
 }

@@ -74,7 +74,7 @@ class CustomApiPagesTest {
         assertContains(section("PlaceOrder-v0", type), "<b>correlation_id</b>", "<b>Count</b>");
         assertContains(page("PlaceOrder"), "<dt>API key</dt><dd>1002</dd>", "Sizes include the int32 size prefix.");
         assertContains(page("PlaceOrder-versions"), "From v0 to v1");
-        assertContains(page("search"), "href=\"PlaceOrder.html#" + type + "\"");
+        assertContains(page("search"), "href=\"PlaceOrder.html#" + type + "-" + name + ".Count\"");
         assertFalse(page("index").contains("Retired"));
         assertContains(
                 Run.of("find", name, "--schemas", schemas.toString()).expect(0).out(), "key 1002");

@@ -1,8 +1,11 @@
 package dev.wirecord.browser.script;
 
 import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.explorer.facts.ErrorOrigin;
+import dev.wirecord.explorer.facts.LibrdkafkaErrors;
 import dev.wirecord.explorer.input.InputReader;
 import dev.wirecord.json.internal.Enumerations;
+import dev.wirecord.json.internal.FactLines;
 import dev.wirecord.net.capture.LoosePackets;
 import gg.jte.TemplateOutput;
 import java.io.IOException;
@@ -31,7 +34,7 @@ public final class ScriptCompiler {
         // Its character tables are under the Unicode License. Distribute licenses.txt with this file.
         var wirecord = window.wirecord || {};
         (function (exports) {
-        const enumerations = `%s`;
+        const resources = {%s};
         %s
         })(wirecord);
         """;
@@ -41,13 +44,11 @@ public final class ScriptCompiler {
     /**
      * Compiles it.
      *
-     * @param arguments where the script goes, the file of enumerations, and a folder to work in
+     * @param arguments where the script goes, and a folder to work in
      */
     public static void main(String[] arguments) throws IOException, TeaVMToolException {
         Path script = Path.of(arguments[0]);
-        Path facts = Path.of(arguments[1]);
         String sources = Sources.digest(
-                facts,
                 ScriptCompiler.class,
                 CodecRegistry.class,
                 Enumerations.class,
@@ -55,17 +56,26 @@ public final class ScriptCompiler {
                 LoosePackets.class,
                 TemplateOutput.class,
                 TeaVMTool.class);
-        Path work = Files.createDirectories(Path.of(arguments[2]));
+        Path work = Files.createDirectories(Path.of(arguments[1]));
         Path known = work.resolve("sources");
         if (Files.exists(script)
                 && Files.exists(known)
                 && Files.readString(known).equals(sources)) {
             return;
         }
-        String text = SCRIPT.formatted(Files.readString(facts), compile(work));
+        String text = SCRIPT.formatted(
+                resource(Enumerations.class, "enumerations.txt")
+                        + resource(ErrorOrigin.class, "errors.csv")
+                        + resource(LibrdkafkaErrors.class, "librdkafka-errors.txt"),
+                compile(work));
         Files.createDirectories(script.getParent());
         Files.writeString(script, text);
         Files.writeString(known, sources);
+    }
+
+    /** Returns the member of a JavaScript object that has the text of a resource. */
+    private static String resource(Class<?> owner, String file) {
+        return "\"" + file + "\": `" + String.join("\n", FactLines.of(owner, file)) + "`,\n";
     }
 
     private static String compile(Path folder) throws IOException, TeaVMToolException {

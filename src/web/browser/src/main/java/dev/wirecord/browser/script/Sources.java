@@ -15,11 +15,10 @@ final class Sources {
 
     private Sources() {}
 
-    /** A digest of a file, and of the folders or jars that some classes are in. */
-    static String digest(Path file, Class<?>... classes) throws IOException {
+    /** A digest of the folders or jars that some classes are in. */
+    static String digest(Class<?>... classes) throws IOException {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(Files.readAllBytes(file));
             for (Class<?> type : classes) {
                 Path place = Path.of(
                         type.getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -28,6 +28,10 @@ final class FieldKeys {
         return keys;
     }
 
+    static String key(String struct, String field) {
+        return struct + "." + field;
+    }
+
     /** The key of a field; empty for null and for a field that is not the message's. */
     String key(FieldSchema field) {
         return field == null ? "" : keys.getOrDefault(field, "");
@@ -40,7 +44,7 @@ final class FieldKeys {
 
     private void add(StructSchema struct, boolean reached) {
         for (FieldSchema field : struct.fields()) {
-            String key = struct.name() + "." + field.name();
+            String key = key(struct.name(), field.name());
             keys.put(field, key);
             boolean here = reached && field.isPresent(version);
             if (here) {

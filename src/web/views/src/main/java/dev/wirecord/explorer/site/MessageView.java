@@ -1,6 +1,9 @@
 package dev.wirecord.explorer.site;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message as its section of a page shows it.
@@ -35,6 +38,27 @@ public record MessageView(
     /** Whether there are more rows than a browser can lay out at once in a moment. */
     public boolean isLong() {
         return Math.max(rows.size(), tree.size()) > LONG;
+    }
+
+    /** Returns the anchors for one rendering of this view. */
+    public Anchors anchors() {
+        return new Anchors(this);
+    }
+
+    /** Gives each field one HTML id for links: on its first row in the tree, or else on its line in the schema. */
+    public static final class Anchors {
+
+        private final MessageView view;
+        private final Set<String> taken = new HashSet<>();
+
+        private Anchors(MessageView view) {
+            this.view = view;
+        }
+
+        /** Returns the id on the first call for a field, and otherwise null. Only a view with a schema has anchors. */
+        public @Nullable String take(String field) {
+            return !field.isEmpty() && !view.schema().isEmpty() && taken.add(field) ? view.id() + "-" + field : null;
+        }
     }
 
     /**

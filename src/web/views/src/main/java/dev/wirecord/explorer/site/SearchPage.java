@@ -1,19 +1,27 @@
 package dev.wirecord.explorer.site;
 
 import dev.wirecord.explorer.site.ErrorPage.Row;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * The page that finds things by words: with a query what was found, and without one everything, for a script to filter.
+ * The page that finds things by words: it has all entries, so that its script can filter them for another query.
  *
  * @param query what somebody looks for; empty for everything
  * @param messages APIs and other messages
  * @param fields fields by name
  * @param errors errors
  * @param proposals Kafka Improvement Proposals
+ * @param hidden the names of the entries that the query does not find
  */
 public record SearchPage(
-        String query, List<Message> messages, List<Field> fields, List<Row> errors, List<Proposal> proposals) {
+        String query,
+        List<Message> messages,
+        List<Field> fields,
+        List<Row> errors,
+        List<Proposal> proposals,
+        Set<String> hidden) {
 
     /**
      * An API or another message.
@@ -52,6 +60,22 @@ public record SearchPage(
 
     /** Whether nothing was found. */
     public boolean isEmpty() {
-        return messages.isEmpty() && fields.isEmpty() && errors.isEmpty() && proposals.isEmpty();
+        return hidden.containsAll(names());
+    }
+
+    /** Returns this page for a query, with only the entries of {@code found} visible. */
+    SearchPage showing(String newQuery, SearchPage found) {
+        Set<String> others = names();
+        others.removeAll(found.names());
+        return new SearchPage(newQuery, messages, fields, errors, proposals, others);
+    }
+
+    private Set<String> names() {
+        Set<String> names = new HashSet<>();
+        messages.forEach(message -> names.add(message.name()));
+        fields.forEach(field -> names.add(field.name()));
+        errors.forEach(row -> names.add(row.error().name()));
+        proposals.forEach(proposal -> names.add(proposal.name()));
+        return names;
     }
 }

@@ -7,6 +7,7 @@ import dev.wirecord.explorer.input.MessageChoice;
 import dev.wirecord.explorer.names.AmbiguousNames;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
 import dev.wirecord.logical.MessageAbout;
+import dev.wirecord.net.internal.release.Releases;
 import dev.wirecord.schema.MessageSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,6 +89,24 @@ public final class Site {
         pages.put("index.html", this::index);
         ComparisonPages comparisons = new ComparisonPages(registry);
         subjects().forEach(subject -> add(subject, versions, comparisons));
+        if (!custom) {
+            Releases.apis().forEach(this::addRemovedVersions);
+        }
+    }
+
+    private void addRemovedVersions(String api) {
+        Subject current = subjects()
+                .filter(subject -> subject.name().equalsIgnoreCase(api))
+                .findFirst()
+                .orElse(null);
+        if (current != null && customSubjects.contains(current)) {
+            return;
+        }
+        List<RemovedVersion> removed = RemovedVersion.of(api, current);
+        removed.forEach(version -> pages.putIfAbsent(version.file(), () -> render("removed", version)));
+        if (current == null && !removed.isEmpty()) {
+            pages.put(api + ".html", () -> render("removed", removed.get(removed.size() - 1)));
+        }
     }
 
     private void add(Subject subject, VersionPages versions, ComparisonPages comparisons) {

@@ -94,6 +94,20 @@ class FinderTest {
                 FINDER.find("TopicExistsException").errors());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "-1, UNKNOWN_SERVER_ERROR",
+        "error 42, INVALID_REQUEST",
+        "NOT_LEADER_FOR_PARTITION, NOT_LEADER_OR_FOLLOWER",
+        "org.apache.kafka.common.errors.TimeoutException, REQUEST_TIMED_OUT"
+    })
+    void findsErrorsAsTheyAreLogged(String text, KafkaError error) {
+        Findings found = FINDER.find(text);
+
+        assertEquals(List.of(error), found.errors());
+        assertEquals(List.of(), found.apis());
+    }
+
     @Test
     void findsProposalsByNumberAndByWhatSchemasSay() {
         for (String text : List.of("KIP-516", "kip 516", "topic IDs")) {

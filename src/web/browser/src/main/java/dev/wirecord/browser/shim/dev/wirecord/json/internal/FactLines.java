@@ -3,15 +3,15 @@ package dev.wirecord.browser.shim.dev.wirecord.json.internal;
 import java.util.List;
 import org.teavm.jso.JSBody;
 
-/** Has the lines of the one file that explanations need, which the script begins with. */
+/** Reads the text resources that the script begins with. */
 public final class FactLines {
 
     private FactLines() {}
 
     public static List<String> of(Class<?> owner, String file) {
-        return List.of(enumerations().split("\n"));
+        return List.of(text(file).split("\n"));
     }
 
-    @JSBody(script = "return enumerations;")
-    private static native String enumerations();
+    @JSBody(params = "file", script = "return resources[file];")
+    private static native String text(String file);
 }
