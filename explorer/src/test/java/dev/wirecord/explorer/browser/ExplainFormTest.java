@@ -247,12 +247,24 @@ class ExplainFormTest {
         explain(HEARTBEAT);
         explain(token(9000));
         assertEquals(List.of(), browser.elements("#link"));
-        assertTrue(browser.address().endsWith("explain.html"), browser.address());
+        assertFalse(browser.address().contains("input="), browser.address());
         browser.element("a[href='errors.html']").click();
         browser.await(() -> browser.title().equals("Error codes"));
 
         browser.back();
         awaitShown(token(9000), "SaslAuthenticateRequest v0");
+    }
+
+    @Test
+    void rejectedInputSurvivesAReloadButNotTheLinkToThePage() {
+        explain("00 zz");
+        browser.reload();
+        assertEquals("00 zz", value("#input"));
+        assertFalse(browser.elements("#error").isEmpty());
+
+        browser.element("nav a[href='explain.html']").click();
+        browser.await(() -> browser.elements("#error").isEmpty());
+        awaitShown("");
     }
 
     @Test

@@ -8,6 +8,9 @@
   /** No link of that length holds more bytes than this, unless somebody made it to fill the memory. */
   const MOST_LINKED = 4 << 20;
 
+  /** The fragment for input without a link. Without one, following the site's link to this page would keep that input. */
+  const UNLINKED = "#unlinked";
+
   const form = document.getElementById("ask");
   const explained = document.getElementById("explained");
   const input = document.getElementById("input");
@@ -27,20 +30,16 @@
 
   function visit(state) {
     try {
-      history.pushState(state, "", pageAddress());
+      history.pushState(state, "", UNLINKED);
     } catch (e) {
       // Browsers limit the size of a state. A reload then shows the empty form, and not an earlier message.
-      history.pushState(null, "", pageAddress());
+      history.pushState(null, "", UNLINKED);
     }
     show(state);
     if (explained.hasChildNodes()) {
       // The button that had the focus is gone or folded away.
       explained.focus({ preventScroll: true });
     }
-  }
-
-  function pageAddress() {
-    return location.pathname + location.search;
   }
 
   /** Makes the form, the explanation and the address match a state. */
