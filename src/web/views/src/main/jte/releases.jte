@@ -1,4 +1,4 @@
-@import dev.wirecord.explorer.site.ReleasePage
+@import dev.wirecord.explorer.site.releases.ReleasePage
 @param ReleasePage page
 @template.layout(title = "APIs by release", description = "The API versions that each Kafka release supports.", content = @`
 <h1>APIs by release</h1>

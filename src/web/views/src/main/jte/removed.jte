@@ -1,4 +1,4 @@
-@import dev.wirecord.explorer.site.RemovedVersion
+@import dev.wirecord.explorer.site.releases.RemovedVersion
 @param RemovedVersion page
 !{var current = page.current();}
 @template.layout(title = page.api() + " v" + page.version() + ", removed", description = "Kafka " + page.removedIn() + " removed version " + page.version() + " of " + page.api() + ".", content = @`

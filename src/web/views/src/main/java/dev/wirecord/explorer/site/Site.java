@@ -6,6 +6,8 @@ import dev.wirecord.explorer.facts.CustomNames;
 import dev.wirecord.explorer.input.MessageChoice;
 import dev.wirecord.explorer.names.AmbiguousNames;
 import dev.wirecord.explorer.schemas.WrittenSchemas;
+import dev.wirecord.explorer.site.releases.ReleasePage;
+import dev.wirecord.explorer.site.releases.RemovedVersion;
 import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.net.internal.release.Releases;
 import dev.wirecord.schema.MessageSchema;

@@ -1,5 +1,6 @@
-package dev.wirecord.explorer.site;
+package dev.wirecord.explorer.site.releases;
 
+import dev.wirecord.explorer.site.Subject;
 import dev.wirecord.net.internal.release.ReleasedApi;
 import dev.wirecord.net.internal.release.Releases;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ public record RemovedVersion(
         @Nullable Subject current) {
 
     /** Returns the removed versions of one of Kafka's APIs, in ascending order. */
-    static List<RemovedVersion> of(String api, @Nullable Subject current) {
+    public static List<RemovedVersion> of(String api, @Nullable Subject current) {
         List<String> releases = Releases.names();
         List<Optional<ReleasedApi>> history =
                 releases.stream().map(release -> Releases.api(api, release)).toList();
@@ -53,7 +54,7 @@ public record RemovedVersion(
     }
 
     /** Returns the file that the version would have. */
-    String file() {
+    public String file() {
         return Subject.file(api, version);
     }
 }

@@ -1,5 +1,6 @@
-package dev.wirecord.explorer.site;
+package dev.wirecord.explorer.site.releases;
 
+import dev.wirecord.explorer.site.Subject;
 import dev.wirecord.net.internal.release.ReleasedApi;
 import dev.wirecord.net.internal.release.Releases;
 import java.util.ArrayList;
@@ -36,7 +37,8 @@ public record ReleasePage(List<String> releases, List<Row> rows) {
      */
     public record Cell(String text, boolean isNew) {}
 
-    static ReleasePage of(List<Subject> subjects) {
+    /** Creates the page, with links to the pages of these subjects. */
+    public static ReleasePage of(List<Subject> subjects) {
         Map<String, String> files = subjects.stream()
                 .filter(subject -> Releases.hasApi(subject.name(), subject.apiKey()))
                 .collect(Collectors.toMap(Subject::name, Subject::file));
