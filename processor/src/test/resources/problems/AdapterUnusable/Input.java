@@ -15,11 +15,10 @@ class Input {
     }
 
     @KafkaEvent(adapters = Seconds.class)
-                               // ^ note [AdapterUnusable] Adapter Input.Seconds has a toWire(Instant) that is not static, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
+    //                            ^ note [AdapterUnusable] Adapter Input.Seconds has a toWire(Instant) that is not static, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
     record Order(Instant placed) {}
- // ^ note [EventWithoutLock] The events of this compilation have no wire lock, so an edit can make stored values unreadable without a compile error. Pass `-Awirecord.lock=<file>`, and commit the file.
 
     @KafkaEvent(adapters = Misnamed.class)
-                                // ^ note [AdapterUnusable] Adapter Input.Misnamed has no toWire with one parameter, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
+    //                             ^ note [AdapterUnusable] Adapter Input.Misnamed has no toWire with one parameter, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
     record Payment(Instant paid) {}
 }

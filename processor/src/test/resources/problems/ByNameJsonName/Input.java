@@ -44,6 +44,5 @@ class Input {
                // ^ note [ByNameJsonName] OPEN is stored as OPEN, but its JSON name is "in-progress", so another class that uses the JSON name would not match it. To keep the stored name, write `@KafkaName("OPEN")`. To match JSON, write `@KafkaName("in_progress")`, but only if no values are stored yet, and take the old name out of the wire lock; see "Undo an unreleased edit" in the manual's lock.md.
 
     @KafkaEvent(byName = true)
-    @SuppressWarnings("wirecord") // There is no wire lock.
     record Order(Flags flags, Customer customer, Payment payment, Status status) {}
 }

@@ -17,6 +17,5 @@ class Input {
     }
 
     @KafkaEvent(byName = true)
-    @SuppressWarnings("wirecord") // There is no wire lock.
     record Order(Status status) {}
 }

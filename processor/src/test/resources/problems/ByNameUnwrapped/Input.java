@@ -13,6 +13,5 @@ class Input {
                                         // ^ note [ByNameUnwrapped] address is stored as a nested struct despite @JsonUnwrapped, so a copy with flat fields would not find them. Nest them in every copy, and write `@KafkaField(name = "Address")` on it.
 
     @KafkaEvent(byName = true)
-    @SuppressWarnings("wirecord") // There is no wire lock.
     record Order(Customer customer) {}
 }

@@ -28,6 +28,5 @@ class Input {
     }
 
     @KafkaEvent
-    @SuppressWarnings("wirecord") // There is no wire lock.
     record Order(Key key, Total total) {}
 }

@@ -14,6 +14,5 @@ class Input {
                                   // ^ note [ClassHasSubclass] Item has the subclass Book, whose instances encoding would reject. Declare this field with a sealed type or, if it never holds a subclass, write `@SuppressWarnings("wirecord")` on it.
 
     @KafkaEvent(byName = true)
-    @SuppressWarnings("wirecord") // There is no wire lock.
     record Order(Cart cart) {}
 }

@@ -6,5 +6,5 @@ class Input {
 
     @KafkaEvent(byName = true, copyOf = "Order.json")
     record Order(@KafkaField(tag = 7) long limit) {}
-    //                                     ^ note [CopyPrimitive] limit reads a missing value as 0 and writes that back, but the original in Order.json reads it as null. Write `@KafkaField(tag = 7) Long limit`.
+    //                                     ^ [CopyPrimitive] limit would read a stored null as 0 and write that back, because the original in Order.json can be null. Write `@KafkaField(tag = 7) Long limit`. If stored nulls may change, write `@KafkaField(tag = 7, nullable = "none") long limit`.
 }

@@ -7,15 +7,14 @@ class Input {
 
     @KafkaEvent
     sealed interface OrderEvent {
-        // ^ note [EventWithoutFallback] OrderEvent has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown record Other(TaggedFields fields) implements OrderEvent {}` to it.
+    //     ^ note [EventWithoutFallback] OrderEvent has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown record Other(TaggedFields fields) implements OrderEvent {}` to it.
         @KafkaCode(0)
         record Placed(String customer) implements OrderEvent {}
     }
 
     @KafkaEvent
     sealed interface Fee {
-        // ^ note [EventWithoutFallback] Fee has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown record UnknownFee(TaggedFields fields) implements Fee {}` to it.
-        // ^ note [EventWithoutLock] The events of this compilation have no wire lock, so an edit can make stored values unreadable without a compile error. Pass `-Awirecord.lock=<file>`, and commit the file.
+    //     ^ note [EventWithoutFallback] Fee has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown record UnknownFee(TaggedFields fields) implements Fee {}` to it.
         @KafkaCode(0)
         record Other(int cents) implements Fee {}
     }

@@ -6,7 +6,7 @@ class Input {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-5", flexible = "0+")
     record Stock(@KafkaField(tag = 1, name = "Quantity") long qty) {
-    //                                                        ^ note [RetiredNameReused] "qty" is the JSON name of the retired field Retired.qty, so JSON input and Connect sources drop a value of that name. Send the values of this field as "quantity", and give it that name in Java and in any Jackson annotation.
+    //                                                        ^ [RetiredNameReused] "qty" is the JSON name of the retired field Retired.qty, so JSON input and Connect sources would drop a value of that name. Rename the new field to quantity in Java and in any Jackson annotation, which keeps its bytes, and send its values under that name. If no JSON is read into it, write `@SuppressWarnings("wirecord")` on it.
         @KafkaRetired
         record Retired(@KafkaField(tag = 0) int qty) {}
     }

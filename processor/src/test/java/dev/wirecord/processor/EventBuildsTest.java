@@ -110,7 +110,7 @@ class EventBuildsTest {
     void impliedNullsAreSilentInANullMarkedScope() {
         var compilation = Compilations.compiler(List.of())
                 .withClasspath(Compilations.classPathWithJspecify())
-                .withOptions(Compilations.STRICT)
+                .withOptions(Compilations.withLockOption(Compilations.STRICT))
                 .compile(source("app.Sold", """
                         @org.jspecify.annotations.NullMarked
                         @KafkaEvent
@@ -119,8 +119,7 @@ class EventBuildsTest {
                         }
                         """));
 
-        assertEquals(1, compilation.diagnostics().size());
-        assertThat(compilation).hadNoteContaining("[EventWithoutLock]");
+        assertEquals(List.of(), compilation.diagnostics());
         assertThat(compilation)
                 .generatedSourceFile("app.SoldCodec")
                 .contentsAsUtf8String()

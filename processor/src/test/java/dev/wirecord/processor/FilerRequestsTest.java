@@ -57,7 +57,13 @@ class FilerRequestsTest {
                 }
             };
             StringWriter log = new StringWriter();
-            var task = javac.getTask(log, recording, null, null, null, files.getJavaFileObjectsFromPaths(sources));
+            var task = javac.getTask(
+                    log,
+                    recording,
+                    null,
+                    List.of(Compilations.NO_LOCK),
+                    null,
+                    files.getJavaFileObjectsFromPaths(sources));
             task.setProcessors(Compilations.processors());
             assertTrue(task.call(), log::toString);
         }

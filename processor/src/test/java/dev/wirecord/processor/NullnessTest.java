@@ -31,7 +31,7 @@ class NullnessTest {
     private static Compilation compile(JavaFileObject... sources) {
         return Compilations.compiler(List.of())
                 .withClasspath(Compilations.classPathWithJspecify())
-                .withOptions(Compilations.STRICT)
+                .withOptions(Compilations.withLockOption(Compilations.STRICT))
                 .compile(sources);
     }
 

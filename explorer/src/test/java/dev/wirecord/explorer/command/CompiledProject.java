@@ -19,6 +19,7 @@ record CompiledProject(Path classes, Path schemas) {
             "UTF-8",
             "-processorpath",
             System.getProperty("java.class.path"),
+            "-Awirecord.lock=none",
             "-Awirecord.export=" + project.schemas,
             "-d",
             project.classes.toString(),

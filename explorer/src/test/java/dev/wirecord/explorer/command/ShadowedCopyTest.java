@@ -62,6 +62,7 @@ class ShadowedCopyTest {
         List<String> arguments = new ArrayList<>(List.of("-processorpath", System.getProperty("java.class.path")));
         arguments.addAll(List.of(
                 "-d", classes.toString(), "-Awirecord.export=" + classes.resolve("schemas"), source.toString()));
+        arguments.add("-Awirecord.lock=none");
         if (!attributes.isEmpty()) {
             arguments.add("-Awirecord.schemas=" + root.resolve("shop/schemas"));
         }

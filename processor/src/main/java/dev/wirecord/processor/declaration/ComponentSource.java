@@ -67,6 +67,11 @@ public final class ComponentSource {
         return attributes.containsKey(attribute);
     }
 
+    /** Returns whether the component has {@code nullable = "none"}. */
+    public boolean isStatedNonNull() {
+        return literal("none").equals(attributes.get("nullable"));
+    }
+
     public boolean isIgnorable() {
         return "true".equals(attributes.get("ignorable"));
     }

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
 
-/** Finds {@code @JacksonAnnotationsInside} bundles. Only notes may use them, because the names in stored values ignore them. */
+/** Finds {@code @JacksonAnnotationsInside} bundles. Only diagnostics may use them, because the names in stored values ignore them. */
 final class JsonBundles {
 
     private final Predicate<Element> isCompiled;

@@ -98,13 +98,31 @@ public record StructDeclaration(
         if (required == null) {
             return Optional.of("null");
         }
-        String defaultText = required.defaultValue().value();
-        if (access instanceof ClassAccess members
-                && members.keepsInitializer(field.component(), required.type().name(), defaultText)) {
+        if (keepsInitializer(field)) {
             Initializer initializer = initializers.apply(field);
             return initializer.isZero() ? Optional.of("") : initializer.constant();
         }
-        return Optional.of(Objects.requireNonNullElse(defaultText, ""));
+        return Optional.of(Objects.requireNonNullElse(required.defaultValue().value(), ""));
+    }
+
+    /** Returns whether decoding leaves a primitive of an event by name unset if a stored value lacks it. */
+    public boolean keepsInitializer(FieldDeclaration field) {
+        FieldDeclaration required = field.required();
+        return required != null
+                && access instanceof ClassAccess members
+                && members.keepsInitializer(
+                        field.component(),
+                        required.type().name(),
+                        required.defaultValue().value());
+    }
+
+    /** Returns whether decoding replaces the initializer of a field of a class with its default if the field is missing. */
+    public boolean overwritesInitializer(FieldDeclaration field) {
+        if (!(access instanceof ClassAccess members) || keepsInitializer(field)) {
+            return false;
+        }
+        ClassAccess.Write write = members.writes().get(field.component());
+        return write == null || !write.mode().isFinal();
     }
 
     /** Returns why a null in the field may be rejected or replaced when the struct is constructed; empty if it is not. */

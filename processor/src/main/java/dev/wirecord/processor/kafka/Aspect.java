@@ -4,7 +4,8 @@ package dev.wirecord.processor.kafka;
 enum Aspect {
     TYPE,
     PRESENCE,
-    NULL,
     LENGTH,
-    DEFAULT
+    DEFAULT,
+    /** Last, because in a request it is only a note, which must not hide an error. */
+    NULL
 }

@@ -99,6 +99,19 @@ record LockedMessage(
         return isEvent() != other.isEvent() && (isEvent() ? other : this).api.equals(MessageType.DATA.kafkaName());
     }
 
+    /** Returns the format that a file needs for this block. */
+    int fileFormat() {
+        if (!equals(withoutMissingValues())) {
+            return LockFile.LATEST_FORMAT;
+        }
+        return isByName() ? LockFile.FORMAT_BY_NAME : LockFile.FORMAT;
+    }
+
+    /** Returns the block without {@link JavaFacts#missing}, which no lock is required to have. */
+    LockedMessage withoutMissingValues() {
+        return withFields(LockedField.withFacts(fields, facts -> facts.withMissing("")));
+    }
+
     /** Returns the block without the facts that an earlier format lacks. */
     LockedMessage inFormat(int earlier) {
         return new LockedMessage(
@@ -108,7 +121,7 @@ record LockedMessage(
                 flexible,
                 earlier,
                 keepsTags && earlier >= 2,
-                LockedField.inFormat(fields, earlier));
+                LockedField.withFacts(fields, facts -> facts.inFormat(earlier)));
     }
 
     LockedMessage withFields(List<LockedField> newFields) {

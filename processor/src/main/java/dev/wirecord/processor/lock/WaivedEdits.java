@@ -115,7 +115,9 @@ final class WaivedEdits {
         // The place of a renumbered field now belongs to the other name. A plain rename needs no override, and keeps
         // its note.
         boolean isRenumbered = later.stream().anyMatch(each -> each.name().equals(field.name()));
-        JavaFacts facts = field.facts().withConversionOf(other.facts());
+        JavaFacts facts = field.facts()
+                .withConversionOf(other.facts())
+                .withMissing(other.facts().missing());
         return new LockedField(
                 isRenumbered ? other.name() : field.name(),
                 other.type(),

@@ -42,11 +42,12 @@ class ClassAdviceValuesTest {
     void advisedGetterKeepsAWriteOnlyFieldOutOfJson(String existing) throws IOException {
         String getter = advisedGetter(text(compile(PASSWORD + existing)));
 
-        Compilation advised = compile(PASSWORD + existing + getter + " { return password; }");
+        String members = PASSWORD + existing + getter + " { return password; }";
+        assertThat(compile(members)).hadErrorContaining("[HiddenField] password");
+        Compilation advised = compile("@KafkaField " + members);
 
         assertEquals("{\"name\":\"ann\"}", json(advised));
         assertTrue(stored(advised).contains("SECRET"));
-        assertThat(advised).hadNoteContaining("[ClassFieldOmitted] password");
     }
 
     @ParameterizedTest
@@ -65,8 +66,6 @@ class ClassAdviceValuesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ClassFieldIgnored    | @JsonIgnore public
-            ClassFieldOmitted    | ''
             ClassFieldUnreadable | private
             TaggedNever          | @KafkaField(versions = "none") public
             """)
@@ -140,16 +139,15 @@ class ClassAdviceValuesTest {
     private static Compilation compileFile(String declarations) {
         return Compiler.javac()
                 .withProcessors(Compilations.processors())
+                .withOptions(Compilations.NO_LOCK)
                 .compile(Sources.source(
                         "shop.Api",
                         "import com.fasterxml.jackson.annotation.*; public class Api { " + declarations + " }"));
     }
 
-    /** Returns the diagnostics, except those about a missing wire lock. */
     private static String text(Compilation compilation) {
         return compilation.diagnostics().stream()
                 .map(diagnostic -> diagnostic.getMessage(Locale.ROOT))
-                .filter(message -> !message.contains("WithoutLock]"))
                 .collect(Collectors.joining("\n"));
     }
 

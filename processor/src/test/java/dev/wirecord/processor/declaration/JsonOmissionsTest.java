@@ -1,6 +1,5 @@
 package dev.wirecord.processor.declaration;
 
-import static com.google.testing.compile.CompilationSubject.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -21,8 +20,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The field {@code key} gets a note exactly if Jackson omits its value, {@code SECRET}. */
+/** The field {@code key} gets an error exactly if Jackson omits its value, {@code SECRET}. */
 class JsonOmissionsTest {
+
+    private static final String EVENT = "@KafkaEvent(byName = true)";
 
     private static final String HEADER = """
             import static com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility.*;
@@ -30,11 +31,11 @@ class JsonOmissionsTest {
             import com.fasterxml.jackson.databind.annotation.JsonSerialize;
             import java.lang.annotation.*;
 
-            @KafkaEvent(byName = true) @SuppressWarnings("wirecord") record Holder(Event event) {}
+            EVENT @SuppressWarnings("wirecord") record Holder(Event event) {}
             """;
 
     /**
-     * Each line has the cause that the note names, or none, and the declarations. {@code ID} stands for a property that
+     * Each line has the cause that the error names, or none, and the declarations. {@code ID} stands for a property that
      * Jackson writes, {@code KEY} for a field that starts as the secret, {@code GET} for its getter, and {@code NEW} for the
      * constructor that gives a record both values.
      */
@@ -103,20 +104,22 @@ class JsonOmissionsTest {
             """;
 
     @TestFactory
-    Stream<DynamicTest> theNoteAgreesWithJackson() {
+    Stream<DynamicTest> theErrorAgreesWithJackson() {
         List<String[]> cases =
                 CASES.lines().map(line -> line.split(" \\| ", -1)).toList();
         Compilation compilation = compile(IntStream.range(0, cases.size())
-                .mapToObj(i -> source(i, cases.get(i)[1]))
+                .mapToObj(i -> source(i, EVENT, cases.get(i)[1]))
                 .toList());
-        CompiledCode code = CompiledCode.of(compilation);
+        CompiledCode code = CompiledCode.of(compile(IntStream.range(0, cases.size())
+                .mapToObj(i -> source(i, "", cases.get(i)[1]))
+                .toList()));
         return IntStream.range(0, cases.size())
                 .mapToObj(i -> dynamicTest(cases.get(i)[1], () -> {
                     String cause = cases.get(i)[0];
                     String json = json(code.newInstance("case" + i + ".Event"));
 
                     assertEquals(cause.equals("none"), json.contains("SECRET"), json);
-                    assertEquals(cause.equals("none") ? List.of() : List.of("key: " + cause), notes(compilation, i));
+                    assertEquals(cause.equals("none") ? List.of() : List.of("key: " + cause), errors(compilation, i));
                 }));
     }
 
@@ -125,14 +128,14 @@ class JsonOmissionsTest {
             transient | false
             @KafkaField | true
             """)
-    void bothWaysOfTheAdviceRemoveTheNote(String edit, boolean isStored) {
+    void bothWaysOfTheAdviceRemoveTheError(String edit, boolean isStored) {
         List<String> classes = CASES.lines()
                 .filter(line -> !line.startsWith("none") && !line.contains(" record ") && !line.contains(" on part"))
                 .map(line -> line.split(" \\| ", -1)[1].replace("KEY", edit + " KEY"))
                 .toList();
 
         Compilation compilation = compile(IntStream.range(0, classes.size())
-                .mapToObj(i -> source(i, classes.get(i)))
+                .mapToObj(i -> source(i, EVENT, classes.get(i)))
                 .toList());
 
         assertEquals(List.of(), compilation.diagnostics());
@@ -145,10 +148,10 @@ class JsonOmissionsTest {
                         .toList());
     }
 
-    private static JavaFileObject source(int index, String declarations) {
+    private static JavaFileObject source(int index, String annotation, String declarations) {
         return Sources.source(
                 "case" + index + ".Event",
-                HEADER.replace("Holder", "Holder" + index)
+                HEADER.replace("EVENT", annotation).replace("Holder", "Holder" + index)
                         + declarations
                                 .replaceAll("\\bID\\b", "@JsonProperty String id = \"1\";")
                                 .replace("KEY", "String key = \"SECRET\";")
@@ -159,21 +162,21 @@ class JsonOmissionsTest {
 
     /** Compiles against the class path of the tests, which has Jackson. */
     private static Compilation compile(List<JavaFileObject> sources) {
-        Compilation compilation =
-                Compiler.javac().withProcessors(Compilations.processors()).compile(sources);
-        assertThat(compilation).succeededWithoutWarnings();
-        return compilation;
+        return Compiler.javac()
+                .withProcessors(Compilations.processors())
+                .withOptions(Compilations.NO_LOCK, "-Xmaxerrs", "1000")
+                .compile(sources);
     }
 
     private static String json(Object event) throws JsonProcessingException {
         return new ObjectMapper().writeValueAsString(event);
     }
 
-    /** Returns the field and the cause of each note about a case. */
-    private static List<String> notes(Compilation compilation, int index) {
-        return compilation.notes().stream()
-                .filter(note -> note.getSource().getName().startsWith("case" + index + "/"))
-                .map(note -> note.getMessage(Locale.ROOT)
+    /** Returns the field and the cause of each error about a case. */
+    private static List<String> errors(Compilation compilation, int index) {
+        return compilation.errors().stream()
+                .filter(error -> error.getSource().getName().startsWith("case" + index + "/"))
+                .map(error -> error.getMessage(Locale.ROOT)
                         .replaceFirst("(?s)\\[\\w+] (\\w+) of .* omits it because (?:of )?(.*?)\\.\\s.*", "$1: $2"))
                 .toList();
     }

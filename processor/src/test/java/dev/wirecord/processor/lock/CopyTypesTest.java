@@ -111,7 +111,8 @@ class CopyTypesTest extends CopyFixture {
 
         Set<String> accepted = new TreeSet<>();
         TYPES.forEach(one -> TYPES.forEach(other -> accepted.add(one + " as " + other)));
-        Pattern.compile("error: \\[Copy\\w+] f(\\d+)as(\\d+) ")
+        // A primitive can state that it replaces null, so CopyPrimitive does not reject its type.
+        Pattern.compile("error: \\[Copy(?!Primitive)\\w+] f(\\d+)as(\\d+) ")
                 .matcher(log)
                 .results()
                 .forEach(error -> accepted.remove(TYPES.get(Integer.parseInt(error.group(1))) + " as "

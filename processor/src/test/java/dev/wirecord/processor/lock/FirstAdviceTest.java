@@ -80,16 +80,16 @@ class FirstAdviceTest extends LockFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            boolean added = true           | false for all values without it, whatever its initializer is. To read
-            long added = System.nanoTime() | zero for all values without it, whatever its initializer is. If the
-            String added = "web"           | null for all values without it, whatever its initializer is. To read
-            String added = "null"          | null for all values without it, whatever its initializer is. If Order
+            boolean added = true           | false for all values without it, in place of its initializer. To read
+            long added = System.nanoTime() | 0 for all values without it, in place of its initializer. If the
+            String added = "web"           | null for all values without it, in place of its initializer. To read
+            String added = "null"          | null for all values without it, in place of its initializer. If the
             """)
-    void anInitializerThatIsOverwrittenGetsANote(String field, String note) throws IOException {
+    void anInitializerThatIsOverwrittenIsAnError(String field, String error) throws IOException {
         assertCompiles(clean(), order(""));
 
-        assertNotes(
-                List.of("[LockInitializer] added is new, so decoding sets it to " + note),
+        assertRejected(
+                "[LockInitializerLost] added is new, so decoding would set it to " + error,
                 clean(),
                 order("@KafkaField(tag = 0) public " + field + ";"));
     }

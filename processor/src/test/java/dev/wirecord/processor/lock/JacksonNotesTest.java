@@ -46,17 +46,19 @@ class JacksonNotesTest extends LockFixture {
         return clean("-Xlint:-auxiliaryclass").with(jacksonAnnotations());
     }
 
+    /** Expects one diagnostic with this text, or none if it is empty. Only a hidden field is an error. */
     private static void assertNote(String note, String log) {
-        List<String> notes =
-                log.lines().filter(line -> line.contains("Note: [")).toList();
-        assertFalse(log.contains("error:") || log.contains("warning:"), log);
+        List<String> notes = log.lines()
+                .filter(line -> line.contains("Note: [") || line.contains("error: [HiddenField]"))
+                .toList();
+        assertFalse(log.replace("error: [HiddenField]", "").contains("error:") || log.contains("warning:"), log);
         assertEquals(note.isEmpty() ? 0 : 1, notes.size(), log);
         assertTrue(log.contains(note), log);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
-            @B public String key; | BUNDLE @JsonIgnore @interface B {} | id | Key | [ClassFieldOmitted] key of Event is stored, but Jackson omits it because of @JsonIgnore in @B.
+            @B public String key; | BUNDLE @JsonIgnore @interface B {} | id | Key | [HiddenField] key of Event would be stored, but Jackson omits it because of @JsonIgnore in @B.
             @A public String key; | BUNDLE @B @interface A {} BUNDLE @A @JsonIgnore @interface B {} | id | Key | @JsonIgnore in @B.
             @Plain public String key; | @Retention(RetentionPolicy.RUNTIME) @JsonIgnore @interface Plain {} | id key | Key | ''
             @B public String key; | @JacksonAnnotationsInside @JsonIgnore @interface B {} | id key | Key | ''
@@ -69,9 +71,10 @@ class JacksonNotesTest extends LockFixture {
             """)
     void aNoteAgreesWithJacksonAndKeepsTheStoredName(
             String member, String others, String json, String stored, String note) throws Exception {
-        Workspace workspace = withJackson();
+        assertNote(note, withJackson().compile(event("class Event { public String id; " + member + " }", others)));
 
-        assertNote(note, workspace.compile(event("class Event { public String id; " + member + " }", others)));
+        Workspace workspace = withJackson();
+        workspace.compile(event("class Event { public String id; @KafkaField " + member + " }", others));
 
         JsonNode written = new ObjectMapper()
                 .valueToTree(workspace
@@ -85,11 +88,11 @@ class JacksonNotesTest extends LockFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            record Event(@B String key) {} | BUNDLE @JsonIgnore @interface B {} | [RecordComponentOmitted] key
-            @B record Event(String key) {} | BUNDLE @JsonIgnoreProperties("key") @interface B {} | [RecordComponentOmitted] key
-            record Event(@B R r) {} | record R(String key) {} BUNDLE @JsonIgnoreProperties("key") @interface B {} | [ClassFieldOmittedHere] key
+            record Event(@B String key) {} | BUNDLE @JsonIgnore @interface B {} | [HiddenField] key
+            @B record Event(String key) {} | BUNDLE @JsonIgnoreProperties("key") @interface B {} | [HiddenField] key
+            record Event(@B R r) {} | record R(String key) {} BUNDLE @JsonIgnoreProperties("key") @interface B {} | [HiddenField] key
             record Event(@B R r) {} | record R(String key) {} BUNDLE @JsonUnwrapped @interface B {} | [ByNameUnwrapped] r
-            record Event(R r) {} | @B record R(String key) {} BUNDLE @JsonIgnoreType @interface B {} | [RecordComponentOmitted] r
+            record Event(R r) {} | @B record R(String key) {} BUNDLE @JsonIgnoreType @interface B {} | [HiddenField] r
             record Event(S s) {} | enum S { A; @B int n() { return 1; } } BUNDLE @JsonValue @interface B {} | [ByNameJsonValue] S
             record Event(P p) {} | sealed interface P { @B record C() implements P {} } BUNDLE @JsonTypeName("card") @interface B {} | [ByNameJsonName] C
             """)
@@ -136,7 +139,6 @@ class JacksonNotesTest extends LockFixture {
 
         assertNote(
                 "password of User", withJackson().with(library).compile(event("record Event(lib.User user) {}", "")));
-        Files.delete(lock());
         assertNote(
                 "@JsonIgnore in @Secret",
                 withJackson().with(library).compile(event("record Event(@lib.User.Secret String pin) {}", "")));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,21 +13,23 @@ import java.util.List;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Test;
 
-/** The build that notes a difference from Kafka's schema also locks it, so the lock must let the user follow the note. */
+/** A lock can have a difference from Kafka's schema, so it must let the user follow the error about that difference. */
 class KafkaCorrectionTest extends LockFixture {
 
     private static final String NAME = "shop.AddOffsetsToTxnRequest";
     private static final String WRONG = "String transactionalId, int producerId, String groupId";
     private static final String RIGHT = "String transactionalId, long producerId, short producerEpoch, String groupId";
     private static final String ADVICE =
-            "If this edit follows a note about Kafka's schema, add no field or version to satisfy the lock: if no deployed"
+            "If this edit follows an error about Kafka's schema, add no field or version to satisfy the lock: if no deployed"
                     + " program uses the old bytes, delete the block of " + NAME
                     + " from wire.lock, and run a clean build.";
 
     @Test
     void twoMistakesAreCorrectedByDeletingTheBlock() throws IOException {
-        String notes = clean().compile(request(25, WRONG));
-        assertEquals(List.of("short producerEpoch", "long producerId"), Page.matches("(?:Add|Write) `(.*?)`", notes));
+        lockSuppressed(request(25, WRONG));
+        String differences = clean().compile(request(25, WRONG));
+        assertEquals(
+                List.of("short producerEpoch", "long producerId"), Page.matches("(?:Add|Write) `(.*?)`", differences));
         Path base = Files.copy(lock(), folder.resolve("base"));
 
         String errors = clean().compile(request(25, RIGHT));
@@ -51,8 +54,10 @@ class KafkaCorrectionTest extends LockFixture {
     void storedRecordIsCorrectedOnlyIfNoValuesAreStored() throws IOException {
         String name = "shop.FeatureLevelRecord";
         String attributes = "METADATA, apiKey = 12, versions = \"0\", flexible = \"0+\"";
-        String notes = clean().compile(declare(name, attributes, "String name, int featureLevel"));
-        assertEquals(List.of("short featureLevel"), Page.matches("Write `(.*?)`", notes));
+        JavaFileObject wrong = declare(name, attributes, "String name, int featureLevel");
+        lockSuppressed(wrong);
+        String differences = clean().compile(wrong);
+        assertEquals(List.of("short featureLevel"), Page.matches("Write `(.*?)`", differences));
         JavaFileObject corrected = declare(name, attributes, "String name, short featureLevel");
 
         String error = clean().compile(corrected);
@@ -72,6 +77,15 @@ class KafkaCorrectionTest extends LockFixture {
 
         assertTrue(errors.contains("[LockFieldChanged]"), errors);
         assertFalse(errors.contains("Kafka's schema"), errors);
+    }
+
+    private void lockSuppressed(JavaFileObject message) throws IOException {
+        String source = message.getCharContent(true).toString();
+        assertCompiles(
+                clean(),
+                JavaFileObjects.forSourceString(
+                        message.getName().replace(".java", ""),
+                        source.replace("@KafkaMessage", "@SuppressWarnings(\"wirecord\") @KafkaMessage")));
     }
 
     private static JavaFileObject request(int key, String components) {

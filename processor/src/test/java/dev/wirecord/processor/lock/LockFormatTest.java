@@ -167,8 +167,8 @@ class LockFormatTest extends OrderFixture {
     @Test
     void aLaterFormatIsAnError() throws IOException {
         release(SOURCE);
-        editLock("format 3\n", "format 5\n");
+        editLock("format 3\n", "format 6\n");
 
-        assertRejected("[LockFormat] Line 2 of wire.lock declares format 5", clean(), SOURCE);
+        assertRejected("[LockFormat] Line 2 of wire.lock declares format 6", clean(), SOURCE);
     }
 }

@@ -155,7 +155,7 @@ class LockedClassesTest extends LockFixture {
                         "public final class Pair { public final String b, a; public Pair(String b, String a) { this.a = a; this.b = b; } }"));
         Path event = Files.writeString(
                 Files.createDirectory(folder.resolve("shop")).resolve("Order.java"),
-                "package shop; @dev.wirecord.annotation.KafkaEvent public class Order extends lib.Base { lib.Pair pair; }");
+                "package shop; @dev.wirecord.annotation.KafkaEvent public class Order extends lib.Base { public lib.Pair pair; }");
         String classPath = Stream.concat(
                         Compilations.classPath().stream(),
                         Stream.of(folder.resolve("library").toFile()))

@@ -2,7 +2,6 @@ package dev.wirecord.processor.lock;
 
 import static dev.wirecord.processor.fixture.Sources.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.processor.fixture.Workspace;
@@ -93,7 +92,11 @@ class RetiredFieldsTest extends OrderFixture {
                 : new String[] {TAG_DROPPED};
         assertEquals(
                 "Order[discount=50, tip=0]",
-                readStored(retiring(DISCOUNT + ", @(" + live + ") long tip", "@(" + retired + ") int tip"), notes));
+                readStored(
+                        retiring(
+                                DISCOUNT + ", @SuppressWarnings('wirecord') @(" + live + ") long tip",
+                                "@(" + retired + ") int tip"),
+                        notes));
     }
 
     @ParameterizedTest
@@ -102,7 +105,7 @@ class RetiredFieldsTest extends OrderFixture {
             @KafkaField(name = "Quantity") @JsonProperty("qty") public Long quantity  | true
             @KafkaField(name = "Quantity") public Long quantity                       | false
             """)
-    void javaOrJacksonNameOfARetiredFieldGetsANote(String field, boolean isNoted) throws IOException {
+    void javaOrJacksonNameOfARetiredFieldIsAnError(String field, boolean isRejected) throws IOException {
         Files.delete(lock());
 
         String log = clean("-Werror")
@@ -119,8 +122,8 @@ class RetiredFieldsTest extends OrderFixture {
                 }
                 """.formatted(field)));
 
-        assertEquals(isNoted, log.contains("[RetiredNameReused] \"qty\""), log);
-        assertFalse(log.contains("error"), log);
+        assertEquals(isRejected, log.contains("error: [RetiredNameReused] \"qty\""), log);
+        assertEquals(isRejected, log.contains("error"), log);
     }
 
     @Test

@@ -105,10 +105,11 @@ class TeamEditsTest extends LockFixture {
         String released = lockText();
 
         String log = clean("-Werror")
-                .compile(order("String id, int last, @KafkaField(tag = 0, name = \"CodeText\") String code", retired));
+                .compile(order(
+                        "String id, int last, @SuppressWarnings(\"wirecord\") @KafkaField(tag = 0, name = \"CodeText\") String code",
+                        retired));
 
-        assertTrue(log.contains("Note: [RetiredNameReused]"), log);
-        assertFalse(log.contains("[Lock") || log.contains("error"), log);
+        assertEquals("", log);
         assertEquals(released, lockText().replaceFirst(" {2}CodeText .*\n", ""));
     }
 

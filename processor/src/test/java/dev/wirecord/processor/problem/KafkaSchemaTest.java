@@ -78,7 +78,6 @@ class KafkaSchemaTest {
             60 DescribeClusterRequest 0-1 0+ | boolean a, <<Kind kind>> | enum Kind { @KafkaCode(1) BROKERS, @KafkaCode(2) CONTROLLERS } | @(versions = '1+', defaultValue = '1') Input.DescribeClusterRequest.Kind kind
             60 DescribeClusterRequest 0-1 0+ | boolean a, <<Kind kind>> | enum Kind { @KafkaCode(0) BROKERS } | @(versions = '1+', defaultValue = '1') byte endpointType
             26 EndTxnRequest 0-3 3+ | String a, long b, short c, <<Result result>> | enum Result { ABORT, COMMIT } | boolean committed
-            3 MetadataRequest 1-3 none | <<Set<String> names>> | | @(nullable = '1+') Set<String> names
             12 HeartbeatRequest 0-4 4+ | String a, int b, String c, <<Optional<String> instance>> | | @(versions = '3+') Optional<String> instance
             33 AlterConfigsRequest 0-2 2+ | List<Resource> a, boolean b | record Resource(byte a, String b, <<Map<String, String> c>>) {} | List<AlterableConfig> configs
             18 ApiVersionsResponse 3 3+ | short a, <<Map<Short, Range> b>>, int c | record Range(short min, short max) {} | List<ApiVersion> apiKeys
@@ -465,13 +464,42 @@ class KafkaSchemaTest {
     }
 
     @Test
-    void suppressingAComponentCoversItsRecordButNotItsNeighbours() throws IOException {
+    void suppressingAComponentCoversNeitherItsRecordNorItsNeighbours() throws IOException {
         String log = compile(message(
                 "18 ApiVersionsResponse 0 none",
                 "int error, @SuppressWarnings('wirecord') List<Key> keys",
                 "record Key(int key, short min) {}"));
 
-        assertEquals(List.of("error"), Page.matches("\\[Kafka\\w+] (\\w+)", log));
+        assertEquals(
+                List.of("Key", "error", "key"),
+                Page.matches("\\[Kafka\\w+] (\\w+)", log).stream().sorted().toList());
+    }
+
+    @Test
+    void suppressingAMovedComponentHidesNoOtherMove() throws IOException {
+        String header = "25 AddOffsetsToTxnRequest 3 3+";
+        String moved = "@SuppressWarnings('wirecord') String groupId, ";
+
+        assertEquals(
+                "",
+                compile(message(header, moved + "String transactionalId, long producerId, short producerEpoch", "")));
+        assertEquals(
+                List.of("KafkaFieldOrder"),
+                ids(compile(
+                        message(header, moved + "String transactionalId, short producerEpoch, long producerId", ""))));
+    }
+
+    @Test
+    void aRequestThatNeverSendsNullGetsOnlyANoteThatHidesNoError() throws IOException {
+        String header = "22 InitProducerIdRequest 3 2+";
+        String request = "%s String transactionalId, int timeout, @(defaultValue = '-1') long id, %s short epoch";
+
+        String log = compile(message(header, request.formatted("", "@(defaultValue = '-1')"), ""));
+
+        assertTrue(log.contains("Note: [KafkaNullRejected]") && !log.contains("error:"), log);
+        assertEquals(
+                List.of("KafkaNullRejected", "KafkaDefaultMissing"),
+                ids(compile(message(header, request.formatted("", ""), ""))));
     }
 
     @Test
@@ -521,7 +549,8 @@ class KafkaSchemaTest {
 
     private String compile(JavaFileObject source) throws IOException {
         String log = workspace().withOption("-proc:only").compile(source);
-        assertFalse(log.contains("error:") || log.contains("warning:"), log);
+        assertFalse(log.replace("error: [Kafka", "").contains("error:") || log.contains("warning:"), log);
+        assertFalse(log.replace("Note: [KafkaNullRejected]", "").contains("Note: [Kafka"), log);
         return log;
     }
 

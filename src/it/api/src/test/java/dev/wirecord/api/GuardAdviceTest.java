@@ -144,7 +144,7 @@ class GuardAdviceTest {
                         """
                         @KafkaMessage(apiKey = 47, type = MessageType.REQUEST, versions = "0")
                         record OffsetDeleteRequest(String groupId, List<Topic> topics) {
-                            record Topic(String title, int partitionCount) {}
+                            record Topic(String title, @SuppressWarnings("wirecord") int partitionCount) {}
                         }""",
                         "groups miss Kafka's Topics.Name (declare it, and the fields that contain it, with Kafka's names,"
                                 + " types and tags)",

@@ -458,7 +458,7 @@ class ReleasedUnsignedTimesTest {
     }
 
     private static String withoutValueTypes(String lock) {
-        return lock.replaceAll(" (Value|hash) \\S+", "");
+        return ReleasedValuesContract.withoutFormat5(lock).replaceAll(" (Value|hash) \\S+", "");
     }
 
     private static List<String> matches(String regex, String text) {

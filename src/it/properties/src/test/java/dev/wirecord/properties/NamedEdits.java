@@ -49,14 +49,24 @@ final class NamedEdits {
         });
     }
 
-    /** Reorders the fields of every struct, and boxes or unboxes some. */
-    Declaration rearrange(Declaration event) {
+    /** Reorders the fields of every struct. */
+    Declaration reorder(Declaration event) {
+        return rearrange(event, UnaryOperator.identity());
+    }
+
+    /** Reorders the fields of every struct, and boxes some. The lock would reject unboxing them, also in a revert. */
+    Declaration reorderAndBox(Declaration event) {
+        return rearrange(event, field -> field.type() instanceof Boxed ? field : otherBoxing(field));
+    }
+
+    /** Reorders the fields of every struct, and changes some. */
+    private Declaration rearrange(Declaration event, UnaryOperator<Field> change) {
         Declaration edited = event;
         for (Struct struct : structs(event)) {
             edited = edit(edited, struct, fields -> {
                 Collections.shuffle(fields, random);
                 return fields.stream()
-                        .map(field -> random.nextBoolean() ? otherBoxing(field) : field)
+                        .map(field -> random.nextBoolean() ? change.apply(field) : field)
                         .toList();
             });
         }
@@ -74,7 +84,7 @@ final class NamedEdits {
                             .filter(field -> random.nextInt(3) > 0)
                             .toList());
         }
-        return rearrange(edited);
+        return rearrange(edited, NamedEdits::otherBoxing);
     }
 
     /** Adds a string to the event's body, as a branch does. */

@@ -55,7 +55,7 @@ final class NamedHistories {
                     build,
                     i -> i % 3 == 0
                             ? edits.get(i).remove(first.get(i))
-                            : edits.get(i).rearrange(edits.get(i).add(first.get(i))));
+                            : edits.get(i).reorder(edits.get(i).add(first.get(i))));
             for (int i = 0; i < EVENTS; i++) {
                 // The lock of the first release has a field that was removed later, but lacks one that was added.
                 List<String> errors = build.revertErrors(first.get(i));
@@ -70,7 +70,7 @@ final class NamedHistories {
             List<Declaration> theirs = accept(build, i -> edits.get(i).addText(first.get(i)));
             IntStream.range(0, EVENTS).forEach(i -> build.setBlocks(first.get(i), base.get(i)));
             List<Declaration> ours =
-                    accept(build, i -> edits.get(i).rearrange(edits.get(i).addText(first.get(i))));
+                    accept(build, i -> edits.get(i).reorderAndBox(edits.get(i).addText(first.get(i))));
             List<Declaration> merged = accept(build, i -> NamedEdits.merge(ours.get(i), theirs.get(i)));
 
             List<Result> rejected = build.compile(all(i -> i == 0

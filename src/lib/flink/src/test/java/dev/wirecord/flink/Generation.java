@@ -35,6 +35,7 @@ record Generation(URLClassLoader loader) {
         Files.createDirectory(directory);
         List<String> arguments = new ArrayList<>(
                 List.of("-processorpath", System.getProperty("java.class.path"), "-d", directory.toString()));
+        arguments.add("-Awirecord.lock=none");
         for (String declaration : declarations) {
             Matcher name = Pattern.compile("public (?:record|class) (\\w+)").matcher(declaration);
             Path source =

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.type.TaggedFields;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -178,12 +179,16 @@ class DryRunFindingsTest {
         String getPin();
     }
 
-    record User(String name, String password) {}
+    record User(String name, @KafkaField String password) {}
 
     @JsonIncludeProperties("id")
     static class Device {
         public String id = "d";
+
+        @KafkaField
         public Address address = new Address();
+
+        @KafkaField
         public int serial;
     }
 
@@ -195,8 +200,14 @@ class DryRunFindingsTest {
         public List<User> users = List.of(new User("ann", null), new User("bob", SECRET));
 
         public Device device = new Device();
+
+        @KafkaField
         String token = SECRET;
+
+        @KafkaField
         String card = SECRET + "1234";
+
+        @KafkaField
         String pin = SECRET;
 
         @Override

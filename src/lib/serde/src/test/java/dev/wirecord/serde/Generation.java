@@ -28,7 +28,8 @@ final class Generation {
 
                 """;
         Path source = Files.writeString(Files.createDirectory(directory).resolve(name + ".java"), header + declaration);
-        List<String> arguments = new ArrayList<>(List.of(options));
+        List<String> arguments = new ArrayList<>(List.of("-Awirecord.lock=none"));
+        arguments.addAll(List.of(options));
         arguments.addAll(List.of("-processorpath", System.getProperty("java.class.path")));
         arguments.addAll(List.of("-d", directory.toString(), source.toString()));
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)));

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Explains the differences of one message as compiler notes. */
-final class KafkaNotes {
+/** Explains the differences of one message as compile errors. */
+final class KafkaErrors {
 
     private static final Map<FieldType, String> CODE_TYPES = Map.of(
             ScalarType.BOOL, "byte", ScalarType.INT8, "byte", ScalarType.INT16, "short", ScalarType.INT32, "int");
@@ -38,15 +38,17 @@ final class KafkaNotes {
     private final Function<WireField, Optional<String>> otherUser;
     private final Diagnostics diagnostics;
 
-    /** What has had its note. A record can occur in several places of a message, and needs each correction once. */
-    private final Set<List<Object>> noted = new HashSet<>();
+    /** What has been reported. A record can occur in several places of a message, and needs each correction once. */
+    private final Set<List<Object>> reported = new HashSet<>();
+
+    private final Set<SourceAnchor> notedNulls = new HashSet<>();
 
     /**
-     * Creates the notes of one message.
+     * Creates the errors of one message.
      *
      * @param otherUser returns another user of a field's record, as in {@link RecordUsers#otherThan}
      */
-    KafkaNotes(
+    KafkaErrors(
             MessageDeclaration message,
             MessageSchema own,
             MessageSchema kafka,
@@ -61,14 +63,18 @@ final class KafkaNotes {
         this.diagnostics = diagnostics;
     }
 
-    /** Reports the note for a difference, unless it is suppressed. */
+    /** Reports a difference, unless it is suppressed. */
     void report(Difference difference) {
         int version = difference.version();
         String original = kafka.name() + " v" + version;
-        if (difference instanceof Difference.Field field) {
+        if (difference instanceof Difference.Field field
+                && field.aspect() == Aspect.NULL
+                && own.type() == MessageType.REQUEST) {
+            noteRejectedNull(field, original);
+        } else if (difference instanceof Difference.Field field) {
             Corrections corrections = new Corrections(own);
             String replacement = corrections.replace(field);
-            noteAt(
+            reportAt(
                     field.own(),
                     KafkaProblem.KAFKA_FIELD_DIFFERS,
                     label(field.own()),
@@ -85,7 +91,7 @@ final class KafkaNotes {
             String fields = extra.kafka().isEmpty()
                     ? "no fields"
                     : "only " + list(extra.kafka(), each -> each.schema().name());
-            noteAt(
+            reportAt(
                     extra.own(),
                     KafkaProblem.KAFKA_FIELD_EXTRA,
                     label(extra.own()),
@@ -93,7 +99,7 @@ final class KafkaNotes {
                     fields,
                     copyFirst(extra.own().component().holder()));
         } else if (difference instanceof Difference.Order order) {
-            noteAt(
+            reportAt(
                     order.own(),
                     KafkaProblem.KAFKA_FIELD_ORDER,
                     label(order.own()),
@@ -103,7 +109,7 @@ final class KafkaNotes {
                     list(order.order(), each -> each.declaration().component()));
         } else if (difference instanceof Difference.Nesting nesting) {
             WireField group = nesting.own();
-            noteAt(
+            reportAt(
                     group,
                     KafkaProblem.KAFKA_NESTING,
                     label(group),
@@ -111,7 +117,7 @@ final class KafkaNotes {
                     copyFirst(group.component().holder()),
                     name(group.declaration().struct()));
         } else {
-            diagnostics.report(
+            diagnostics.reportSuppressible(
                     message.flexible().anchor(),
                     KafkaProblem.KAFKA_FLEXIBLE,
                     version,
@@ -123,13 +129,13 @@ final class KafkaNotes {
     }
 
     /**
-     * Reports one note for the numbers of a request that lack Kafka's negative default, which means "none". Other defaults
+     * Reports one error for the numbers of a request that lack Kafka's negative default, which means "none". Other defaults
      * are not compared, because copying them can change behaviour: Metadata's {@code true} would turn on topic creation.
      *
-     * <p>Call this after {@link #report}. While fields have notes, their pairs are a guess, so this note waits.
+     * <p>Call this after {@link #report}. While fields have errors, their pairs are a guess, so this one waits.
      */
     void reportMissingDefaults(List<FieldPair> pairs) {
-        if (own.type() != MessageType.REQUEST || !noted.isEmpty()) {
+        if (own.type() != MessageType.REQUEST || !reported.isEmpty()) {
             return;
         }
         Map<String, String> defaults = new LinkedHashMap<>();
@@ -143,7 +149,7 @@ final class KafkaNotes {
             }
         }
         if (!defaults.isEmpty()) {
-            diagnostics.report(
+            diagnostics.reportSuppressible(
                     message.body().anchor(),
                     KafkaProblem.KAFKA_DEFAULT_MISSING,
                     message.label(),
@@ -177,11 +183,12 @@ final class KafkaNotes {
         StructDeclaration record =
                 holder == null ? message.body() : holder.declaration().struct();
         String first = missing.kafka().get(0).schema().name();
-        if (!isSuppressed(holder) && !record.anchor().isMeant() && noted.add(List.of(record.anchor(), first))) {
+        SourceAnchor anchor = holder != null && isInDependency.test(record) ? anchor(holder) : record.anchor();
+        if (!anchor.isMeant() && reported.add(List.of(record.anchor(), first))) {
             Corrections corrections = new Corrections(own);
             String components = corrections.declare(missing.kafka());
-            diagnostics.report(
-                    holder != null && isInDependency.test(record) ? anchor(holder) : record.anchor(),
+            diagnostics.reportSuppressible(
+                    anchor,
                     KafkaProblem.KAFKA_FIELD_MISSING,
                     name(record),
                     first,
@@ -195,7 +202,7 @@ final class KafkaNotes {
         }
     }
 
-    /** States the guesses behind a note. After a wrong guess, the bytes are Kafka's but a component has another's value. */
+    /** States the guesses behind an error. After a wrong guess, the bytes are Kafka's but a component has another's value. */
     private String assumptions(List<FieldPair> guesses) {
         if (guesses.isEmpty()) {
             return "";
@@ -210,7 +217,7 @@ final class KafkaNotes {
 
     /**
      * Returns the sentence that advises a copy of the holder's record, or an empty text if the record has no other user.
-     * Without the copy, a correction for one user would get the opposite note for the other.
+     * Without the copy, a correction for one user would get the opposite error for the other.
      */
     private String copyFirst(@Nullable WireField holder) {
         Optional<String> user = Optional.ofNullable(holder).flatMap(otherUser);
@@ -237,15 +244,34 @@ final class KafkaNotes {
                                 "and"));
     }
 
-    private void noteAt(WireField field, KafkaProblem problem, Object... facts) {
+    private void noteRejectedNull(Difference.Field difference, String original) {
+        WireField field = difference.own();
+        Corrections corrections = new Corrections(own);
+        String replacement = corrections.replace(difference);
         if (!isSuppressed(field)
-                && noted.add(List.of(field.component().declaration().anchor(), problem))) {
-            diagnostics.report(anchor(field), problem, facts);
+                && notedNulls.add(field.component().declaration().anchor())) {
+            diagnostics.report(
+                    anchor(field),
+                    KafkaProblem.KAFKA_NULL_REJECTED,
+                    label(field),
+                    original,
+                    difference.kafka().schema().name(),
+                    copyFirst(field.component().holder()),
+                    replacement,
+                    newRecords(corrections));
         }
     }
 
-    private static boolean isSuppressed(@Nullable WireField field) {
-        return field != null && (field.component().declaration().anchor().isMeant() || isSuppressed(field.holder()));
+    private void reportAt(WireField field, KafkaProblem problem, Object... facts) {
+        if (!isSuppressed(field)
+                && reported.add(List.of(field.component().declaration().anchor(), problem))) {
+            diagnostics.reportSuppressible(anchor(field), problem, facts);
+        }
+    }
+
+    /** Ignores the annotation of a component around the field, unless the field is in a module that the user cannot edit. */
+    private boolean isSuppressed(WireField field) {
+        return anchor(field).isMeant();
     }
 
     /** Returns the position of the nearest component that is in this module. */
