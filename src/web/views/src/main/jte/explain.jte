@@ -77,7 +77,9 @@ ${page.input()}</textarea>
 <div id="explained" role="region" aria-label="Explanation" tabindex="-1"></div>
 @endif
 @if(result != null)
-@if(result.link().isEmpty())
+@if(!result.whyPrivate().isEmpty())
+<p class="quiet">${result.whyPrivate()}</p>
+@elseif(result.link().isEmpty())
 <p class="quiet">A link to this message would be too long to share.</p>
 @else
 <p class="quiet"><a id="link" href="${result.link()}">Link to this message</a> (the URL contains your input).</p>

@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.json.JsonSign;
 import dev.wirecord.explorer.site.Asset;
+import dev.wirecord.explorer.site.ExplainPage;
 import dev.wirecord.explorer.site.Licenses;
 import dev.wirecord.explorer.site.Site;
 import java.util.Optional;
@@ -53,24 +54,35 @@ final class Pages {
             return Answer.plain(Answer.METHOD_NOT_ALLOWED, "POST is only allowed for /" + Site.EXPLAIN + ".");
         }
         ExplainForm form = ExplainForm.posted(fields);
+        if (needsTooMuchMemory(form)) {
+            return Answer.needsMemory();
+        }
+        ExplainPage page = explanations.of(form);
+        ExplainPage.Result result = page.result();
+        if (result == null || !result.whyPrivate().isEmpty()) {
+            // Rejected input may be a secret, too. By default, the browser stores no response.
+            return html(page);
+        }
         // A browser can only go back to the response to a POST request if it may store that response.
-        return form.link()
-                .map(Answer::redirect)
-                .orElseGet(() -> explain(form).withHeader("Cache-Control", "private, no-cache"));
+        return result.link().isEmpty()
+                ? html(page).withHeader("Cache-Control", "private, no-cache")
+                : Answer.redirect(result.link());
     }
 
     private Answer linked(FormFields query) {
         try {
-            return explain(ExplainForm.linked(query));
+            ExplainForm form = ExplainForm.linked(query);
+            return needsTooMuchMemory(form) ? Answer.needsMemory() : html(explanations.of(form));
         } catch (InputException e) {
             return Answer.html(explanations.blank(String.valueOf(e.getMessage())));
         }
     }
 
-    private Answer explain(ExplainForm form) {
-        if (form.input().length() > LONGEST_JSON && JsonSign.isIn(form.input())) {
-            return Answer.needsMemory();
-        }
-        return Answer.html(explanations.of(form));
+    private static boolean needsTooMuchMemory(ExplainForm form) {
+        return form.input().length() > LONGEST_JSON && JsonSign.isIn(form.input());
+    }
+
+    private static Answer html(ExplainPage page) {
+        return Answer.html(Explanations.render(page));
     }
 }

@@ -35,6 +35,11 @@ class ExplainFormTest {
     private static final String MALFORMED = HEARTBEAT.replace("02 67", "1f 67");
 
     private static final String TWO_RESPONSES = "00000006 00000007 0000 00000006 00000008 001b";
+
+    /** The PLAIN token of the user "alice" with the password "hunter2", after its length. */
+    private static final String RAW_TOKEN = "0000000e 00616c69636500 68756e74657232";
+
+    private static final String SASL_AUTHENTICATE = "0000001c 0024 0000 00000007 ffff " + RAW_TOKEN;
     private static final String BODY_ONLY = "the body only";
 
     private static final Browser browser = Browser.shared();
@@ -93,16 +98,23 @@ class ExplainFormTest {
         return String.join("\n", browser.visibleTexts("p[role=status]"));
     }
 
-    /** Returns a SaslAuthenticate request v0 with a random token, which does not compress. */
-    private static String token(int length) {
-        byte[] token = new byte[length];
-        new Random(1).nextBytes(token);
-        return request(token);
+    /** Returns a request with a random assignment, which does not compress. */
+    private static String randomRequest(int length) {
+        byte[] assignment = new byte[length];
+        new Random(1).nextBytes(assignment);
+        return request(assignment);
     }
 
-    private static String request(byte[] token) {
-        return "%08x 0024 0000 00000007 ffff %08x ".formatted(token.length + 14, token.length)
-                + HexFormat.of().formatHex(token);
+    /** Returns a SyncGroup request v0. */
+    private static String request(byte[] assignment) {
+        return "%08x 000e 0000 00000007 ffff 0000 00000001 0000 00000001 0000 %08x "
+                        .formatted(assignment.length + 28, assignment.length)
+                + HexFormat.of().formatHex(assignment);
+    }
+
+    private static void assertNoLink(String input) {
+        assertFalse(browser.address().contains("input="), input + " is in " + browser.address());
+        assertEquals(List.of(), browser.elements("#link"), input);
     }
 
     @Test
@@ -155,16 +167,16 @@ class ExplainFormTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void showsAllBytesOnRequestAndAfterAReload(boolean fitsInALink) {
-        String input = fitsInALink ? request(new byte[6000]) : token(6000);
+        String input = fitsInALink ? request(new byte[6000]) : randomRequest(6000);
         explain(input);
         assertFalse(browser.elements(".left-out").isEmpty());
-        assertEquals("Show all 6018 bytes", browser.text("#all"));
+        assertEquals("Show all 6032 bytes", browser.text("#all"));
 
         click("#all");
-        assertEquals(6018L, browser.script("return document.querySelectorAll('[role=gridcell]').length"));
+        assertEquals(6032L, browser.script("return document.querySelectorAll('[role=gridcell]').length"));
 
         browser.reload();
-        awaitShown(input, "SaslAuthenticateRequest v0");
+        awaitShown(input, "SyncGroupRequest v0");
         assertEquals(List.of(), browser.elements(".left-out, #all"));
     }
 
@@ -245,19 +257,71 @@ class ExplainFormTest {
     @Test
     void backRestoresInputThatIsTooLongForALink() {
         explain(HEARTBEAT);
-        explain(token(9000));
+        explain(randomRequest(9000));
         assertEquals(List.of(), browser.elements("#link"));
         assertFalse(browser.address().contains("input="), browser.address());
         browser.element("a[href='errors.html']").click();
         browser.await(() -> browser.title().equals("Error codes"));
 
         browser.back();
-        awaitShown(token(9000), "SaslAuthenticateRequest v0");
+        awaitShown(randomRequest(9000), "SyncGroupRequest v0");
+    }
+
+    @Test
+    void secretsStayOutOfTheAddress() {
+        String renewToken = "0000001a 0027 0001 00000007 ffff 00000004 cafebabe 0000000000000001";
+        String alterConfigs =
+                "00000024 0021 0000 00000007 ffff 00000001 04 0000 00000001 0008 70617373776f7264 0000 00";
+        String truncatedHeartbeat = HEARTBEAT.replace("00000017", "00000117");
+        for (String input : List.of(
+                SASL_AUTHENTICATE,
+                renewToken,
+                alterConfigs,
+                HEARTBEAT + " " + SASL_AUTHENTICATE,
+                "00000011 0011 0000 00000006 ffff 0005 504c41494e " + RAW_TOKEN,
+                truncatedHeartbeat + " " + SASL_AUTHENTICATE)) {
+            explain(API_VERSIONS);
+            assertTrue(browser.address().contains("input="), browser.address());
+
+            explain(input);
+            assertNoLink(input);
+            assertTrue(browser.text("main").contains("There is no link, because"), input);
+        }
+    }
+
+    @Test
+    void aChoiceDoesNotPutASecretIntoTheAddress() {
+        choose("HeartbeatResponse", "0");
+        explain(SASL_AUTHENTICATE);
+        assertNoLink(SASL_AUTHENTICATE);
+
+        String config = "04 01 09 70617373776f7264 02 78 00";
+        choose("ConfigRecord", "0");
+        explain(config);
+        assertNoLink(config);
+        assertTrue(browser.text("main").contains("this kind of message can contain a secret"));
+    }
+
+    @Test
+    void aSecretSurvivesAReloadWithoutALink() {
+        explain(HEARTBEAT);
+        explain(SASL_AUTHENTICATE);
+
+        browser.reload();
+        awaitShown(SASL_AUTHENTICATE, "SaslAuthenticateRequest v0");
+        assertNoLink(SASL_AUTHENTICATE);
+        browser.back();
+        awaitShown(HEARTBEAT, "HeartbeatRequest v4");
     }
 
     @Test
     void rejectedInputSurvivesAReloadButNotTheLinkToThePage() {
+        explain(RAW_TOKEN);
+        assertTrue(browser.text("#error").contains("SASL"), browser.text("#error"));
+        assertNoLink(RAW_TOKEN);
+
         explain("00 zz");
+        assertNoLink("00 zz");
         browser.reload();
         assertEquals("00 zz", value("#input"));
         assertFalse(browser.elements("#error").isEmpty());

@@ -20,8 +20,9 @@ import java.util.Set;
  * @param messages the messages, one after the other; at least one
  * @param notes what else there is to say of the bytes, a sentence each
  * @param isCutShort whether more messages follow
+ * @param whyPrivate why the input must stay out of the page's address and the HTTP cache; empty if it may be there
  */
-public record FoundMessages(List<MessageTree> messages, List<String> notes, boolean isCutShort) {
+public record FoundMessages(List<MessageTree> messages, List<String> notes, boolean isCutShort, String whyPrivate) {
 
     /** The error for a form without text or a file. */
     public static final String EMPTY = "The input is empty. Paste bytes, or choose a file.";
@@ -56,13 +57,14 @@ public record FoundMessages(List<MessageTree> messages, List<String> notes, bool
         // No choice makes a capture readable, and detection says what to do with it.
         MessageChoice applied = isTraffic(given.bytes()) ? MessageChoice.AUTOMATIC : choice;
         try {
-            return collect(given, applied.explain(given, registry, explainers), most);
+            return collect(given, applied.explain(given, registry, explainers), most, new SecretCheck(registry));
         } catch (UnknownNameException | KafkaCodecException e) {
             throw new InputException(e.getMessage() + ".");
         }
     }
 
-    private static FoundMessages collect(GivenBytes given, Iterator<Recognition> sequence, int most) {
+    private static FoundMessages collect(
+            GivenBytes given, Iterator<Recognition> sequence, int most, SecretCheck check) {
         List<Recognition> found = new ArrayList<>();
         while (sequence.hasNext() && found.size() < most) {
             found.add(sequence.next());
@@ -85,6 +87,7 @@ public record FoundMessages(List<MessageTree> messages, List<String> notes, bool
             throw new InputException(
                     "This is " + first.name() + ". " + PageAdvice.of(String.join(" ", first.advice())));
         }
-        return new FoundMessages(messages, List.copyOf(notes), sequence.hasNext());
+        return new FoundMessages(
+                messages, List.copyOf(notes), sequence.hasNext(), check.objection(found, given.bytes().length));
     }
 }

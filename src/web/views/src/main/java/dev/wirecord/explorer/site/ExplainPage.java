@@ -33,10 +33,12 @@ public record ExplainPage(
      * @param notes what else there is to say of the bytes, a sentence each
      * @param views the explanation of each message; empty for long input
      * @param text the explanation of long input, as a terminal shows it; otherwise empty
-     * @param link the address of this page; empty if it would be too long
+     * @param link the address of this page; empty if the input is private or too long
+     * @param whyPrivate why the browser must not store the input; empty if it may
      * @param expandsTo the number of bytes that the button "Show all" shows; 0 for no button
      */
-    public record Result(List<String> notes, List<MessageView> views, String text, String link, int expandsTo) {}
+    public record Result(
+            List<String> notes, List<MessageView> views, String text, String link, String whyPrivate, int expandsTo) {}
 
     /** The page before anything is put in, for some messages to choose from. */
     public static ExplainPage blank(List<MessageSchema> messages) {

@@ -57,8 +57,12 @@
         explained.prepend(showAllButton(found.bytes.length));
       }
       explained.dispatchEvent(new Event("explained", { bubbles: true }));
-      // Rejected input, such as a SASL token or a mistaken paste, stays out of the address.
-      addLink(state);
+      // Browsers sync their history, so private input stays out of the address, as rejected input does.
+      if (found.whyPrivate) {
+        explained.prepend(paragraph(found.whyPrivate, "quiet"));
+      } else {
+        addLink(state);
+      }
     }
   }
 
