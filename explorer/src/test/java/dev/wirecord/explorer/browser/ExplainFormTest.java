@@ -277,6 +277,7 @@ class ExplainFormTest {
                 SASL_AUTHENTICATE,
                 renewToken,
                 alterConfigs,
+                "INFO password=hunter2\nDEBUG sending: " + HEARTBEAT.replace(" ", ""),
                 HEARTBEAT + " " + SASL_AUTHENTICATE,
                 "00000011 0011 0000 00000006 ffff 0005 504c41494e " + RAW_TOKEN,
                 truncatedHeartbeat + " " + SASL_AUTHENTICATE)) {

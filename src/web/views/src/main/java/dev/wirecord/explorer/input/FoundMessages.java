@@ -87,7 +87,6 @@ public record FoundMessages(List<MessageTree> messages, List<String> notes, bool
             throw new InputException(
                     "This is " + first.name() + ". " + PageAdvice.of(String.join(" ", first.advice())));
         }
-        return new FoundMessages(
-                messages, List.copyOf(notes), sequence.hasNext(), check.objection(found, given.bytes().length));
+        return new FoundMessages(messages, List.copyOf(notes), sequence.hasNext(), check.objection(found, given));
     }
 }

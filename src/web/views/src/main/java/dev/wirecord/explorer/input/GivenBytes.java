@@ -11,8 +11,14 @@ import java.util.Objects;
  * @param form what they were read from, such as "a dump of xxd"; empty for the bytes themselves
  * @param pieces the bytes in their order, in as many pieces as the form shows
  * @param notes what there is to say of the form, a sentence each
+ * @param isExcerpt whether they were extracted from several lines of a log, of which some may have been skipped
  */
-public record GivenBytes(String form, List<Piece> pieces, List<String> notes) {
+public record GivenBytes(String form, List<Piece> pieces, List<String> notes, boolean isExcerpt) {
+
+    /** Creates bytes that are no excerpt. */
+    public GivenBytes(String form, List<Piece> pieces, List<String> notes) {
+        this(form, pieces, notes, false);
+    }
 
     /** Copies the lists. */
     public GivenBytes {
@@ -46,7 +52,12 @@ public record GivenBytes(String form, List<Piece> pieces, List<String> notes) {
     public GivenBytes noted(String sentence) {
         List<String> more = new ArrayList<>(notes);
         more.add(sentence);
-        return new GivenBytes(form, pieces, more);
+        return new GivenBytes(form, pieces, more, isExcerpt);
+    }
+
+    /** Returns these bytes as the result of a search in a log. */
+    public GivenBytes extractedFrom(String log) {
+        return new GivenBytes(form, pieces, notes, log.strip().indexOf('\n') >= 0);
     }
 
     /** All bytes in one array. */

@@ -74,7 +74,7 @@ public final class InputReader {
         for (BytesForm log : logs) {
             Optional<GivenBytes> found = log.read(text);
             if (found.isPresent()) {
-                return found;
+                return Optional.of(found.get().extractedFrom(text));
             }
         }
         return Optional.empty();

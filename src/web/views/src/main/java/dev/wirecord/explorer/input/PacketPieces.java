@@ -41,6 +41,7 @@ public final class PacketPieces {
             notes.add(read.missingBytes() + " bytes are missing because packets were lost or truncated.");
         }
         String form = packets.size() == 1 ? "a packet" : packets.size() + " packets";
-        return new GivenBytes(given.form().isEmpty() ? form : form + " in " + given.form(), pieces, notes);
+        String source = given.form().isEmpty() ? "" : " in " + given.form();
+        return new GivenBytes(form + source, pieces, notes, given.isExcerpt());
     }
 }

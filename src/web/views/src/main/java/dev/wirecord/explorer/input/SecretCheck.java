@@ -19,6 +19,7 @@ import java.util.Set;
 final class SecretCheck {
 
     private static final String SECRET = "There is no link, because this kind of message can contain a secret.";
+    private static final String EXCERPT = "There is no link, because any line of a log could contain a secret.";
     private static final String UNIDENTIFIED =
             "There is no link, because some bytes were not identified for certain, and could be a secret.";
 
@@ -37,11 +38,13 @@ final class SecretCheck {
      * Returns why input must get no link, or an empty string if it may get one.
      *
      * @param found what the input was explained as
-     * @param size the number of bytes in the input
      */
-    String objection(List<Recognition> found, int size) {
+    String objection(List<Recognition> found, GivenBytes given) {
+        if (given.isExcerpt()) {
+            return EXCERPT;
+        }
         boolean isIdentified = true;
-        int unexplained = size;
+        int unexplained = given.bytes().length;
         for (Recognition each : found) {
             MessageTree tree = each.tree();
             if (tree == null || tree.schema() == null) {

@@ -33,7 +33,9 @@ public final class LineForm implements BytesForm {
                 at = Math.max(at, numbers(text, at, pieces) - 1);
             }
         }
-        return pieces.isEmpty() ? Optional.empty() : Optional.of(new GivenBytes("hex in a text", pieces, List.of()));
+        return pieces.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new GivenBytes("hex in a text", pieces, List.of()).extractedFrom(text));
     }
 
     /** Reads groups of digits as long as they are bytes, adds the frames that they end with, and says where that is. */
