@@ -33,6 +33,7 @@ class ReplacedApiTest {
                 @KafkaStruct public record Setting(String setting, byte operation, String text) {}
 
                 @KafkaMessage(apiKey = 3, type = MessageType.RESPONSE, versions = "0")
+                @SuppressWarnings("wirecord")
                 public record MetadataResponse(List<Node> nodes, int topicCount) {}
                 @KafkaStruct public record Node(int id, String hostName, int portNumber) {}
 

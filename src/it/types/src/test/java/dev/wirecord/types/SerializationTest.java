@@ -197,6 +197,8 @@ class SerializationTest {
         Set<String> others = Set.of(
                 "Changes",
                 "ExactInstant",
+                "MillisInstant",
+                "Origin",
                 "LongText",
                 "Uuids",
                 "EncodedFields",

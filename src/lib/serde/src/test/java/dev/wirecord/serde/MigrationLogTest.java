@@ -16,24 +16,6 @@ class MigrationLogTest {
     @KafkaEvent
     record Ping(int count) {}
 
-    private static final String ORDER = """
-            @KafkaEvent(adapters = Order.Cents.class)
-            @SuppressWarnings("wirecord")
-            public class Order extends Base {
-                public Map<String, List<Line>> lines = Map.of();
-                public Money total;
-
-                record Amount(long cents) {}
-
-                static class Cents {
-                    static Amount toWire(Money money) { return new Amount(money.cents); }
-                    static Money fromWire(Amount amount) { return new Money(); }
-                }
-            }
-            class Money { long cents; String formatted; }
-            class Line extends Base { public String sku; }
-            """;
-
     private final CapturedLog log = new CapturedLog(WirecordSerde.class);
 
     @AfterEach
