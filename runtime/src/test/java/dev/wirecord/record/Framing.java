@@ -32,7 +32,11 @@ enum Framing {
     byte[] compress(RecordBatch plain) throws IOException {
         byte[] records = new byte[plain.sizeInBytes() - HEADER];
         plain.buffer().get(HEADER, records);
-        return batch(compression, plain.recordCount(), compress(records));
+        return compressRecords(records, plain.recordCount());
+    }
+
+    byte[] compressRecords(byte[] records, int count) throws IOException {
+        return batch(compression, count, compress(records));
     }
 
     private byte[] compress(byte[] records) throws IOException {
