@@ -28,6 +28,9 @@ public final class Conversions {
     static final int MAX_LONG_DIGITS = 18;
     private static final int MAX_QUOTED_CHARS = 60;
 
+    // Low enough for every whole double, and for any integer that JSON input plausibly has in exponent notation.
+    private static final int MIN_INTEGER_SCALE = -400;
+
     private Conversions() {}
 
     /** Creates the exception for a field whose conversion failed. The codec adds the message and the field path. */
@@ -133,6 +136,16 @@ public final class Conversions {
             number = (number << Byte.SIZE) | (unscaled[i] & 0xff);
         }
         return BigDecimal.valueOf(number, scale);
+    }
+
+    /** Returns a whole decimal as an integer. Codecs write integers with scale 0, so only other writers use another. */
+    public static BigInteger toInteger(BigDecimal value) {
+        // Otherwise seven bytes could become a number of 10,000 digits.
+        if (value.scale() < MIN_INTEGER_SCALE) {
+            throw new IllegalArgumentException(
+                    "scale of a BigInteger must be at least " + MIN_INTEGER_SCALE + ", but was " + value.scale());
+        }
+        return value.toBigIntegerExact();
     }
 
     private static void checkDecimal(int scale, byte[] unscaled) {

@@ -64,7 +64,7 @@ public record JdkConversion(Type type, Conversion inner) implements UserConversi
                         "$N($L)",
                         scope.method("toTimestamp", owner(), ClassName.get(Instant.class), timestamp()),
                         value);
-            case BIG_INTEGER -> CodeBlock.of("$L.toBigIntegerExact()", value);
+            case BIG_INTEGER -> CodeBlock.of("$T.toInteger($L)", CodeScope.CONVERSIONS, value);
         };
     }
 

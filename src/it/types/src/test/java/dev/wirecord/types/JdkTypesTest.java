@@ -95,6 +95,16 @@ class JdkTypesTest {
     }
 
     @Test
+    void limitsTheDigitsThatAScaleAddsToABigInteger() {
+        assertEquals(
+                BigInteger.TEN.pow(400),
+                Codecs.decode(Mined.class, 1, "ff ff 01 fffffe70 0201 00 00 00").number());
+        assertEquals(
+                "scale of a BigInteger must be at least -400, but was -401",
+                malformed(Mined.class, 1, "ff ff 01 fffffe6f 0201 00 00 00").reason());
+    }
+
+    @Test
     void anAdapterReplacesTheMapping() {
         assertBytes("00000002", new Adapted(new Date(2000)), 0);
     }
