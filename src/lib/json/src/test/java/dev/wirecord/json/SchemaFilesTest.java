@@ -1,5 +1,6 @@
 package dev.wirecord.json;
 
+import dev.wirecord.support.Allocation;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -240,6 +241,33 @@ class SchemaFilesTest {
         assertRejected(chain(60, 2), 47, "S44 has more than 100000 fields");
         assertRejected(chain(20_000, 1), 103, "structs are nested more than 100 levels deep");
         assertRejected("[".repeat(100_000), 1, "nesting depth");
+    }
+
+    @Test
+    void readsAsManyFieldsAsTheLimitAllows() throws IOException {
+        assertEquals(
+                100_000, SchemaFiles.read(write("M.json", wide(100_000))).fields().size());
+    }
+
+    @Test
+    void rejectsALargeFileBeforeItCreatesItsTree() throws IOException {
+        assertRejectedEarly(wide(100_001), 100_003, "the schema file has more than 100000 fields");
+        assertRejectedEarly(
+                HEAD + "'listeners': [" + "0,".repeat(2_000_000) + "0]}",
+                2,
+                "the schema file has more than 2000000 JSON values");
+    }
+
+    private static String wide(int fields) {
+        return IntStream.range(0, fields)
+                .mapToObj(i -> "{'name': 'F" + i + "', 'type': 'int32', 'versions': '0+'}")
+                .collect(Collectors.joining(",\n", HEAD + "'fields': [\n", "]}"));
+    }
+
+    private void assertRejectedEarly(String text, int line, String reason) throws IOException {
+        assertRejected(text, line, reason);
+        Path file = write("M.json", text);
+        Allocation.assertBelow(10L * text.length(), () -> failure(() -> SchemaFiles.read(file)));
     }
 
     @Test

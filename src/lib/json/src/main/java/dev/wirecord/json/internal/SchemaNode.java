@@ -1,5 +1,6 @@
 package dev.wirecord.json.internal;
 
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -28,16 +29,24 @@ final class SchemaNode {
     private static final JsonFactory JSON =
             JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
 
+    // Enough for the largest number of fields, even if each has all attributes.
+    private static final int MAX_VALUES = 20 * SchemaStructs.MAX_FIELDS;
+
     private final JsonToken token;
-    private final JsonLocation location;
+    private final int line;
+    private final int column;
     private final String text;
-    private final List<SchemaNode> elements = new ArrayList<>();
-    private final Map<String, SchemaNode> attributes = new LinkedHashMap<>();
+    private final List<SchemaNode> elements;
+    private final Map<String, SchemaNode> attributes;
 
     private SchemaNode(JsonParser parser) throws IOException {
         token = parser.currentToken();
-        location = parser.currentTokenLocation();
+        JsonLocation location = parser.currentTokenLocation();
+        line = location.getLineNr();
+        column = location.getColumnNr();
         text = parser.getText();
+        elements = token == JsonToken.START_ARRAY ? new ArrayList<>() : List.of();
+        attributes = token == JsonToken.START_OBJECT ? new LinkedHashMap<>() : Map.of();
         while (token == JsonToken.START_ARRAY && parser.nextToken() != JsonToken.END_ARRAY) {
             elements.add(new SchemaNode(parser));
         }
@@ -49,11 +58,43 @@ final class SchemaNode {
     }
 
     static SchemaNode parse(String file) {
-        try (JsonParser parser = JSON.createParser(file)) {
+        try (JsonParser scan = JSON.createParser(file);
+                JsonParser parser = JSON.createParser(file)) {
+            checkSize(scan);
             return parse(parser);
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read an in-memory string", e);
         }
+    }
+
+    /** Applies the limits before any node exists, because the nodes take many times the size of the file. */
+    private static void checkSize(JsonParser parser) throws IOException {
+        int fields = 0;
+        int values = 0;
+        try {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.START_OBJECT && isField(parser) && ++fields > SchemaStructs.MAX_FIELDS) {
+                    throw tooLarge(parser, SchemaStructs.MAX_FIELDS + " fields");
+                }
+                if ((token.isScalarValue() || token.isStructStart()) && ++values > MAX_VALUES) {
+                    throw tooLarge(parser, MAX_VALUES + " JSON values");
+                }
+            }
+        } catch (JsonProcessingException e) {
+            // The parser that creates the nodes stops at the same token or before it, and reports the error.
+        }
+    }
+
+    /** Returns whether the object that has just started is an element of a "fields" array. */
+    private static boolean isField(JsonParser parser) {
+        JsonStreamContext parent = parser.getParsingContext().getParent();
+        return parent.inArray() && "fields".equals(parent.getParent().getCurrentName());
+    }
+
+    private static JsonTextException tooLarge(JsonParser parser, String limit) {
+        JsonLocation location = parser.currentTokenLocation();
+        return new JsonTextException(
+                "the schema file has more than " + limit, location.getLineNr(), location.getColumnNr());
     }
 
     private static SchemaNode parse(JsonParser parser) throws IOException {
@@ -73,7 +114,7 @@ final class SchemaNode {
     }
 
     JsonTextException error(String reason) {
-        return new JsonTextException(reason, location.getLineNr(), location.getColumnNr());
+        return new JsonTextException(reason, line, column);
     }
 
     /** Returns an error at an attribute, or at this object if the attribute is missing. */
