@@ -10,7 +10,6 @@ import dev.wirecord.serde.WirecordSerializer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -24,6 +23,7 @@ final class ConnectRecords {
     private static final int SLOTS = 256;
 
     private final Converter converter;
+    // Their number is a power of two.
     private final SchemaAndValue[] records;
     private final byte[][] serialized;
     private int slot;
@@ -49,15 +49,16 @@ final class ConnectRecords {
 
     /** Returns events as a sink gets them, and verifies that a source writes the serde's bytes for them. */
     static List<SchemaAndValue> events() {
-        return events(OrderPlacedCodec.INSTANCE, new Events()::orderPlaced);
+        return events(
+                OrderPlacedCodec.INSTANCE,
+                Stream.generate(new Events()::orderPlaced).limit(SLOTS).toList());
     }
 
     /** Returns other events as {@link #events()} does. */
-    static <T> List<SchemaAndValue> events(MessageCodec<T> codec, Supplier<T> values) {
+    static <T> List<SchemaAndValue> events(MessageCodec<T> codec, List<T> values) {
         Converter converter = wirecord(SchemaPrinter.print(codec.schema()));
         Serializer<T> serializer = WirecordSerializer.of(codec);
-        return Stream.generate(values)
-                .limit(SLOTS)
+        return values.stream()
                 .map(event -> {
                     byte[] bytes = serializer.serialize(TOPIC, event);
                     SchemaAndValue record = converter.toConnectData(TOPIC, bytes);
@@ -70,11 +71,11 @@ final class ConnectRecords {
     }
 
     SchemaAndValue sink() {
-        return converter.toConnectData(TOPIC, serialized[slot++ & (SLOTS - 1)]);
+        return converter.toConnectData(TOPIC, serialized[slot++ & (records.length - 1)]);
     }
 
     byte[] source() {
-        SchemaAndValue record = records[slot++ & (SLOTS - 1)];
+        SchemaAndValue record = records[slot++ & (records.length - 1)];
         return converter.fromConnectData(TOPIC, record.schema(), record.value());
     }
 }

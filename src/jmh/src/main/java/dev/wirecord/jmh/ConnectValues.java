@@ -1,9 +1,7 @@
 package dev.wirecord.jmh;
 
 import dev.wirecord.explain.SchemaPrinter;
-import dev.wirecord.jmh.value.Events;
-import dev.wirecord.jmh.wide.NamedSparseEvent;
-import dev.wirecord.jmh.wide.NamedSparseEventCodec;
+import dev.wirecord.jmh.value.NamedEvent;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -28,33 +26,23 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Warmup(iterations = 100)
 public class ConnectValues {
 
-    /** The event. */
-    public enum Event {
-        BUSINESS,
-        /** 60 fields by name, of which 35 are null on average. */
-        SPARSE
-    }
+    private static final String BUSINESS = "BUSINESS";
 
-    @Param
-    public Event event;
+    /** The business event, which is stored by position, or a {@link NamedEvent}. */
+    @Param({BUSINESS, "SMALL", "INVOICE", "LARGE_INVOICE", "SPARSE", "TRADES"})
+    public String event;
 
     private ConnectRecords records;
 
     @Setup(Level.Trial)
     public void setUp(BenchmarkParams params) {
-        boolean isSparse = event == Event.SPARSE;
-        Events events = new Events();
-        Converter converter = params.getBenchmark().endsWith("Ours")
-                ? ConnectRecords.wirecord(
-                        isSparse
-                                ? SchemaPrinter.print(NamedSparseEventCodec.INSTANCE.schema())
-                                : ConnectRecords.eventSchema())
-                : schemalessJson();
+        NamedEvent named = event.equals(BUSINESS) ? null : NamedEvent.valueOf(event);
+        String schema = named == null
+                ? ConnectRecords.eventSchema()
+                : SchemaPrinter.print(named.codec().schema());
         records = new ConnectRecords(
-                converter,
-                isSparse
-                        ? ConnectRecords.events(NamedSparseEventCodec.INSTANCE, () -> NamedSparseEvent.random(events))
-                        : ConnectRecords.events());
+                params.getBenchmark().endsWith("Ours") ? ConnectRecords.wirecord(schema) : schemalessJson(),
+                named == null ? ConnectRecords.events() : ConnectRecords.events(named.codec(), named.samples()));
     }
 
     private static Converter schemalessJson() {

@@ -40,12 +40,7 @@ public class JsonValues {
         for (JsonShape each : profile > 1 ? List.of(JsonShape.values()) : List.<JsonShape>of()) {
             formats.add(format(each, isOurs));
         }
-        for (int i = 0; i < profile; i++) {
-            for (JsonFormat each : formats) {
-                each.write();
-                each.read();
-            }
-        }
+        JsonFormat.runAll(formats, profile);
         format = format(shape, isOurs);
     }
 

@@ -70,7 +70,8 @@ public class MixedBatches {
         kafkas.forEach(CloseableIterator::close);
     }
 
-    private static byte[] text(Random random, int size) {
+    /** Returns JSON text of at least the size. */
+    static byte[] text(Random random, int size) {
         StringBuilder text = new StringBuilder();
         while (text.length() < size) {
             text.append("{\"event\":\"purchase\",\"user\":")

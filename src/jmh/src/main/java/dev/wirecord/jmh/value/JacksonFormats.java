@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** Jackson databind as a topic's serde. It omits nulls, and writes times as ISO 8601 text. */
 final class JacksonFormats {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    static final JsonMapper MAPPER = JsonMapper.builder()
             .addModule(new JavaTimeModule())
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .defaultPropertyInclusion(

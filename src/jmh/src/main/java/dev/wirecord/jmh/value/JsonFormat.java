@@ -11,6 +11,9 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.json.WirecordJson;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Converts the values of one shape to and from JSON strings with one library. */
 public final class JsonFormat {
@@ -21,8 +24,9 @@ public final class JsonFormat {
         B apply(A value) throws IOException;
     }
 
+    // Their number is a power of two.
     private final Record[] values;
-    private final String[] texts = new String[SLOTS];
+    private final String[] texts;
     private final Conversion<Record, String> writer;
     private final Conversion<String, Record> reader;
     private int slot;
@@ -32,7 +36,8 @@ public final class JsonFormat {
         this.values = values;
         this.writer = writer;
         this.reader = reader;
-        for (int i = 0; i < SLOTS; i++) {
+        this.texts = new String[values.length];
+        for (int i = 0; i < values.length; i++) {
             texts[i] = writer.apply(values[i]);
             if (!values[i].equals(reader.apply(texts[i]))) {
                 throw new IllegalStateException("round trip changed " + values[i]);
@@ -75,6 +80,30 @@ public final class JsonFormat {
         return new JsonFormat(values, writer::writeValueAsString, reader::readValue);
     }
 
+    /** Creates the format of a {@link WirecordJson} with readable values, which is kept or else created for each value. */
+    public static JsonFormat wirecord(NamedEvent event, boolean isKept) throws IOException {
+        Class<Record> type = event.codec().recordType();
+        Supplier<WirecordJson<Record>> json = isKept
+                ? Optional.of(WirecordJson.of(type).withReadableValues())::get
+                : () -> WirecordJson.of(type).withReadableValues();
+        return new JsonFormat(
+                event.samples().toArray(Record[]::new),
+                value -> json.get().toJson(value, NamedEvent.VERSION),
+                text -> json.get().fromJson(text, NamedEvent.VERSION));
+    }
+
+    /** Creates the format of Jackson databind. It omits nulls and writes times as ISO 8601 text, as Wirecord does. */
+    public static JsonFormat jackson(NamedEvent event) throws IOException {
+        ObjectReader reader = JacksonFormats.MAPPER.readerFor(event.codec().recordType());
+        return new JsonFormat(
+                event.samples().toArray(Record[]::new), jacksonWriter(event)::writeValueAsString, reader::readValue);
+    }
+
+    /** Returns the writer of {@link #jackson(NamedEvent)}. */
+    public static ObjectWriter jacksonWriter(NamedEvent event) {
+        return JacksonFormats.MAPPER.writerFor(event.codec().recordType());
+    }
+
     private static Record[] values(JsonShape shape) {
         Values source = new Values(shape.shape);
         Record[] values = new Record[SLOTS];
@@ -82,13 +111,23 @@ public final class JsonFormat {
         return values;
     }
 
+    /** Writes and reads with each format in turn. */
+    public static void runAll(List<JsonFormat> formats, int rounds) throws IOException {
+        for (int i = 0; i < rounds; i++) {
+            for (JsonFormat each : formats) {
+                each.write();
+                each.read();
+            }
+        }
+    }
+
     /** Converts the next value to JSON. */
     public String write() throws IOException {
-        return writer.apply(values[slot++ & (SLOTS - 1)]);
+        return writer.apply(values[slot++ & (values.length - 1)]);
     }
 
     /** Parses the next value. */
     public Record read() throws IOException {
-        return reader.apply(texts[slot++ & (SLOTS - 1)]);
+        return reader.apply(texts[slot++ & (values.length - 1)]);
     }
 }
