@@ -95,6 +95,22 @@ public final class FewInt32s extends Int32List {
     }
 
     @Override
+    public boolean equals(Object other) {
+        return other instanceof FewInt32s list
+                ? size() == list.size() && first == list.first && second == list.second && third == list.third
+                : super.equals(other);
+    }
+
+    @Override
+    public int hashCode() {
+        int hash = 1;
+        for (int i = 0; i < size(); i++) {
+            hash = 31 * hash + getInt(i);
+        }
+        return hash;
+    }
+
+    @Override
     boolean isPending() {
         return !complete && size < MOST;
     }

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.support.Allocation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.NoSuchElementException;
+import java.util.Random;
 import java.util.RandomAccess;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -74,6 +76,42 @@ class ListsTest {
             changed.set(i, "x");
             assertNotEquals(list, changed);
         }
+    }
+
+    @Test
+    void listsOfThisPackageAreEqualIfTheirBoxesAre() {
+        for (Arguments one : lists().toList()) {
+            for (Arguments other : lists().toList()) {
+                assertEquals(one.get()[1].equals(other.get()[1]), one.get()[0].equals(other.get()[0]));
+            }
+        }
+        assertNotEquals(Int32List.of(7), Int32List.of(7, 0));
+        assertNotEquals(Int32List.of(1, 2, 3), Int32List.of(1, 2, 4));
+        assertNotEquals(Int32List.of(1, 2, 3, 4), Int32List.of(1, 2, 3, 5));
+        assertNotEquals(Float64List.of(0.0), Float64List.of(-0.0));
+        assertEquals(Float64List.of(Double.NaN), Float64List.of(Double.longBitsToDouble(-1)));
+    }
+
+    @Test
+    void comparingAndHashingNumbersCreatesNoBoxes() {
+        List<List<?>> lists = largeNumbers();
+        List<List<?>> twins = largeNumbers();
+
+        Allocation.assertBelow(1_000, () -> {
+            assertEquals(lists, twins);
+            assertEquals(lists.hashCode(), twins.hashCode());
+        });
+    }
+
+    private static List<List<?>> largeNumbers() {
+        Random random = new Random(1);
+        short[] shorts = new short[1_000];
+        Arrays.fill(shorts, Short.MAX_VALUE);
+        return List.of(
+                Int16List.of(shorts),
+                Int32List.of(random.ints(1_000).toArray()),
+                Int64List.of(random.longs(1_000).toArray()),
+                Float64List.of(random.doubles(1_000).toArray()));
     }
 
     @ParameterizedTest
