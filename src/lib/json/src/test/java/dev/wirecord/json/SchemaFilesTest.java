@@ -1,6 +1,5 @@
 package dev.wirecord.json;
 
-import dev.wirecord.support.Allocation;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +14,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.schema.MessageSchema;
+import dev.wirecord.support.Allocation;
 import dev.wirecord.support.Repository;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -246,7 +246,8 @@ class SchemaFilesTest {
     @Test
     void readsAsManyFieldsAsTheLimitAllows() throws IOException {
         assertEquals(
-                100_000, SchemaFiles.read(write("M.json", wide(100_000))).fields().size());
+                100_000,
+                SchemaFiles.read(write("M.json", wide(100_000))).fields().size());
     }
 
     @Test
