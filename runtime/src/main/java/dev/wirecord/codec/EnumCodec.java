@@ -8,7 +8,6 @@ import dev.wirecord.type.OpenEnum;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,10 +66,11 @@ public final class EnumCodec<E extends Enum<E>> {
         this.storedNames = storedNames;
         this.type = type;
         this.fallbackName = fallbackName;
+        this.texts = String.join(",", lists).split(",", -1);
         // Interned like the names of constants, so that a lookup needs no comparison of characters.
-        this.texts = Stream.of(String.join(",", lists).split(",", -1))
-                .map(String::intern)
-                .toArray(String[]::new);
+        for (int i = 0; i < texts.length; i++) {
+            texts[i] = texts[i].intern();
+        }
         this.names = EnumNames.of(texts);
     }
 

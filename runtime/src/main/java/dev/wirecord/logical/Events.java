@@ -57,10 +57,12 @@ public final class Events {
     }
 
     private static Optional<String> copyOf(MessageSchema message) {
-        return MessageAbout.attributes(message.about()).stream()
-                .filter(attribute -> attribute.startsWith(COPY_OF))
-                .map(attribute -> attribute.substring(COPY_OF.length()))
-                .findFirst();
+        for (String attribute : MessageAbout.attributes(message.about())) {
+            if (attribute.startsWith(COPY_OF)) {
+                return Optional.of(attribute.substring(COPY_OF.length()));
+            }
+        }
+        return Optional.empty();
     }
 
     /**

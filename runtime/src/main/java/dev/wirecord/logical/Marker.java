@@ -85,7 +85,9 @@ final class Marker {
                 type = type.withCodes(parseCodes(word.substring(CODES.length()), ",", ":"));
             } else if (word.startsWith(NAMES)) {
                 List<String> names = split(word.substring(NAMES.length()), ",");
-                names.forEach(Marker::requireName);
+                for (String name : names) {
+                    requireName(name);
+                }
                 type = type.withNames(names);
             }
         }
@@ -111,9 +113,12 @@ final class Marker {
 
     // Java ignores control characters in identifiers, but terminals do not.
     private static String requireName(String name) {
-        if (name.isEmpty()
-                || !name.codePoints()
-                        .allMatch(c -> Character.isJavaIdentifierPart(c) && !Character.isIdentifierIgnorable(c))) {
+        boolean isValid = !name.isEmpty();
+        for (int i = 0; isValid && i < name.length(); i = name.offsetByCodePoints(i, 1)) {
+            int c = name.codePointAt(i);
+            isValid = Character.isJavaIdentifierPart(c) && !Character.isIdentifierIgnorable(c);
+        }
+        if (!isValid) {
             throw new IllegalArgumentException("expected a Java identifier");
         }
         return name;

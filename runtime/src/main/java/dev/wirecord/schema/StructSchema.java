@@ -1,9 +1,9 @@
 package dev.wirecord.schema;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A struct: fields one after the other, and in flexible versions a tag section behind them.
@@ -40,7 +40,11 @@ public record StructSchema(String name, Versions versions, List<FieldSchema> fie
     }
 
     private static List<FieldSchema> built(FieldSchemaBuilder... fields) {
-        return Stream.of(fields).map(FieldSchemaBuilder::build).toList();
+        List<FieldSchema> built = new ArrayList<>(fields.length);
+        for (FieldSchemaBuilder field : fields) {
+            built.add(field.build());
+        }
+        return built;
     }
 
     /** The field of that name, which is compared exactly. */

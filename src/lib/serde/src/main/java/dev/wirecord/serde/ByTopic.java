@@ -1,6 +1,7 @@
 package dev.wirecord.serde;
 
 import dev.wirecord.codec.MessageCodec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -166,6 +167,15 @@ final class ByTopic<V> {
     }
 
     Stream<V> all() {
-        return Stream.concat(mapped.values().stream(), Stream.ofNullable(unmapped));
+        return values().stream();
+    }
+
+    /** Returns what {@link #all} does, for code that runs before the first value, which a stream would delay. */
+    List<V> values() {
+        List<V> values = new ArrayList<>(mapped.values());
+        if (unmapped != null) {
+            values.add(unmapped);
+        }
+        return values;
     }
 }

@@ -11,8 +11,6 @@ final class FallbackLog {
 
     static final Duration INTERVAL = Duration.ofHours(1);
 
-    private static final System.Logger LOG = System.getLogger(WirecordSerde.class.getName());
-
     // A client that creates topic names without end must not fill the heap or the log.
     private static final int MAX_TOPICS = 1_000;
 
@@ -29,10 +27,11 @@ final class FallbackLog {
         Usage usage = topics.size() < MAX_TOPICS ? topics.computeIfAbsent(name, key -> new Usage()) : topics.get(name);
         long count = usage == null ? 0 : usage.add(nanoTime.getAsLong());
         if (count > 0) {
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    "The fallback deserializer is still in use for topic " + name.replaceAll("\\p{Cntrl}", "?")
-                            + "; values so far: " + count);
+            Warnings.logger()
+                    .log(
+                            System.Logger.Level.INFO,
+                            "The fallback deserializer is still in use for topic " + name.replaceAll("\\p{Cntrl}", "?")
+                                    + "; values so far: " + count);
         }
     }
 

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** Logs at most one warning for each subject, such as a topic. Thread-safe. */
 final class Warnings {
 
-    private static final System.Logger LOG = System.getLogger(WirecordSerde.class.getName());
-
     // A client that creates topic names without end must not fill the heap or the log.
     private static final int MAX_SUBJECTS = 1_000;
 
@@ -26,6 +24,11 @@ final class Warnings {
     }
 
     static void log(String warning) {
-        LOG.log(System.Logger.Level.WARNING, warning.replaceAll("\\p{Cntrl}", "?"));
+        logger().log(System.Logger.Level.WARNING, warning.replaceAll("\\p{Cntrl}", "?"));
+    }
+
+    /** Looks up the serde's logger. A constant would start the logging system, and delay the first value of every program. */
+    static System.Logger logger() {
+        return System.getLogger(WirecordSerde.class.getName());
     }
 }
