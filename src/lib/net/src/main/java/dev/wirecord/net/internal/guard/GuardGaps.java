@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Warns if a guard finds fewer fields in a user's record than in Kafka's. Thread-safe. */
-final class GuardWarning {
+/** Reports the fields that a guard finds in Kafka's record, but not in a user's. Thread-safe. */
+final class GuardGaps {
 
     /** Static, because a program may create a chain for each connection. */
     private static final ClassValue<Set<String>> CHECKED = new ClassValue<>() {
@@ -35,25 +35,31 @@ final class GuardWarning {
     private final CompletedCodec<?> codec;
     private final MessageCodec<?> read;
 
-    private GuardWarning(Guard guard, CompletedCodec<?> codec, MessageCodec<?> read) {
+    private GuardGaps(Guard guard, CompletedCodec<?> codec, MessageCodec<?> read) {
         this.guard = guard;
         this.codec = codec;
         this.read = read;
     }
 
     /**
-     * Logs the warning if it applies, once for each guard and record.
+     * Logs a warning if the guard misses a field, once for each guard and record.
      *
      * @param read the codec whose schema the guard reads, which is either the completed one or the record's own
      */
-    static void check(Guard guard, CompletedCodec<?> codec, MessageCodec<?> read) {
-        GuardWarning warning = new GuardWarning(guard, codec, read);
+    static void warn(Guard guard, CompletedCodec<?> codec, MessageCodec<?> read) {
+        GuardGaps gaps = new GuardGaps(guard, codec, read);
         // With the message name, because the codecs of the command's schema files all have one record class.
-        String key = guard + " " + warning.isCompleted() + " " + codec.name();
-        List<Miss> misses = CHECKED.get(codec.recordType()).add(key) ? warning.misses() : List.of();
+        String key = guard + " " + gaps.isCompleted() + " " + codec.name();
+        List<Miss> misses = CHECKED.get(codec.recordType()).add(key) ? gaps.misses() : List.of();
         if (!misses.isEmpty()) {
-            SafeLogger.of(GuardWarning.class).log(Level.WARNING, warning.text(misses));
+            SafeLogger.of(GuardGaps.class).log(Level.WARNING, gaps.text(misses));
         }
+    }
+
+    /** Returns what the guard misses in a record, and how to correct that. */
+    static Optional<String> describe(Guard guard, CompletedCodec<?> codec, MessageCodec<?> read) {
+        GuardGaps gaps = new GuardGaps(guard, codec, read);
+        return Optional.of(gaps.misses()).filter(misses -> !misses.isEmpty()).map(gaps::text);
     }
 
     private boolean isCompleted() {
@@ -99,13 +105,13 @@ final class GuardWarning {
         String start = "If " + codec.recordType().getName() + " is Kafka's "
                 + codec.kafka().name() + ", " + guard.misses() + " ";
         if (guard == Guard.ENTITIES && !isCompleted()) {
-            return start + list(misses, GuardWarning::path) + ". Write name = \""
+            return start + list(misses, GuardGaps::path) + ". Write name = \""
                     + Catalog.REGISTRY.request(codec.apiKey()).name() + "\" in the @KafkaMessage of the request.";
         }
         String text = start + list(misses, miss -> path(miss) + " (" + advice(miss) + ")") + ".";
         if (guard == Guard.RENAME) {
-            text += " Until you change that, tenants share these names. Afterwards, clients no longer find the topics"
-                    + " and offsets that are stored under the unchanged names.";
+            text += " Topics and offsets that are already stored under the unchanged names stay there. To keep using"
+                    + " them, make the mapper return those names unchanged.";
         }
         if (misses.stream().anyMatch(miss -> isInMap(miss) || needsString(miss))) {
             text += " The other type has the same bytes, but a wire lock rejects it: delete the record's block from"
