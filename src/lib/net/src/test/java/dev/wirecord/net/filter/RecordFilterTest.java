@@ -88,7 +88,8 @@ class RecordFilterTest {
     private static final UUID ORDERS = new UUID(1, 1);
     private static final UUID OTHER = new UUID(2, 2);
     private static final UUID UNKNOWN = new UUID(3, 3);
-    private static final Map<UUID, String> NAMES = Map.of(ORDERS, "orders", OTHER, "other");
+    private static final UUID DEAD_LETTERS = new UUID(4, 4);
+    private static final Map<UUID, String> NAMES = Map.of(ORDERS, "orders", OTHER, "other", DEAD_LETTERS, "dlq.jobs");
     private static final int LIMIT = 50_000;
 
     /** Appends "!" to a value. */
@@ -581,6 +582,43 @@ class RecordFilterTest {
         assertEquals(List.of("2-2", "4-4"), released());
         assertEquals(List.of("4=c!"), read(third.records()));
         assertEquals(List.of(acquired(4, 4, 2)), third.acquiredRecords());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "dlq.first"})
+    void aDeadLetterThatCanBeFromASelectedTopicFails(String source) throws Exception {
+        Records stored = deadLetter(source, "secret");
+
+        FetchResponse.PartitionData fetch = fetch(DEAD_LETTERS, 0, stored).get(0);
+        assertEquals(Errors.CORRUPT_MESSAGE.code(), fetch.errorCode());
+        assertEquals(List.of(), read(fetch.records()));
+
+        ShareFetchResponse.PartitionData shared = shareFetch(DEAD_LETTERS, stored, acquired(0, 0, 1));
+        assertEquals(Errors.CORRUPT_MESSAGE.code(), shared.errorCode());
+        assertEquals(List.of(), read(shared.records()));
+    }
+
+    @Test
+    void otherDeadLettersPassWithoutTheMapper() throws Exception {
+        List<FetchResponse.PartitionData> partitions =
+                fetch(DEAD_LETTERS, 0, deadLetter("other", "tea"), deadLetter("orders", null), batch(0, "milk"));
+
+        assertEquals(
+                List.of(List.of("0=tea"), List.of("0=null"), List.of("0=milk")),
+                partitions.stream().map(partition -> read(partition.records())).toList());
+    }
+
+    @Test
+    void aSelectedDeadLetterTopicIsMapped() throws Exception {
+        connection = connect(Filter.records(List.of("orders", "dlq.jobs")::contains, MARK, MARK));
+
+        assertEquals(List.of("0=tea!"), read(fetch(DEAD_LETTERS, 0, deadLetter("orders", "tea")).get(0).records()));
+    }
+
+    private static Records deadLetter(String source, @Nullable String value) {
+        Header[] headers = {new RecordHeader("__dlq.errors.topic", source.getBytes(UTF_8))};
+        return of(MemoryRecords.withRecords(
+                Compression.NONE, new SimpleRecord(1000, null, value == null ? null : value.getBytes(UTF_8), headers)));
     }
 
     private FilterConnection connect(Filter... filters) {
