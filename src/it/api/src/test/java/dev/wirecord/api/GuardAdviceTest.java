@@ -2,7 +2,6 @@ package dev.wirecord.api;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecProvider;
@@ -36,14 +35,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Follows the advice of a gateway's warnings about own records, with the processor and a wire lock. */
+/** Follows the advice of a gateway that refuses own records, with the processor and a wire lock. */
 @Tag("slow")
 class GuardAdviceTest {
 
     private static final CodecRegistry CATALOG = CodecRegistry.of(new KafkaCodecs());
     private static final String DELETE_BLOCK = "delete the record's block from wire.lock, and run a clean build";
 
-    /** Prefixes every name, and drops every topic id. */
+    /** Prefixes every name, and drops every topic id, which the broker then gets only in a lookup. */
     private static final Filter RENAMING = (request, context, next) -> next.send(request.rename(new EntityMapper() {
         @Override
         public String map(EntityType type, String name) {
@@ -60,7 +59,7 @@ class GuardAdviceTest {
             (type, name, context) -> name.equals("a") ? KafkaError.GROUP_AUTHORIZATION_FAILED : KafkaError.NONE);
 
     /**
-     * A record that gets a warning.
+     * A record whose API a guard refuses.
      *
      * @param text the part of the source that the advice replaces with {@code corrected}
      * @param request the frame without its size prefix
@@ -162,7 +161,7 @@ class GuardAdviceTest {
 
         Run before = run(sample.source(), sample, lock, directory.resolve("before"));
 
-        assertNotEquals(expected, before.forwarded());
+        assertEquals(List.of(), before.forwarded());
         assertEquals(1, before.warnings().size(), before.warnings()::toString);
         String warning = before.warnings().get(0);
         assertTrue(warning.startsWith("If shop.") && warning.contains(sample.advice()), warning);
@@ -183,7 +182,7 @@ class GuardAdviceTest {
         Handler collector = new Handler() {
             @Override
             public void publish(LogRecord line) {
-                warnings.add(line.getMessage());
+                warnings.add(line.getThrown() == null ? line.getMessage() : line.getThrown().getMessage());
             }
 
             @Override
@@ -192,7 +191,7 @@ class GuardAdviceTest {
             @Override
             public void close() {}
         };
-        Logger logger = Logger.getLogger("dev.wirecord.net.internal.guard");
+        Logger logger = Logger.getLogger("dev.wirecord.net");
         logger.addHandler(collector);
         try (URLClassLoader loader = Compilation.loader(classes)) {
             var own = (CodecProvider)
