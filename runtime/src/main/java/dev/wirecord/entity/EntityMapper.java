@@ -29,7 +29,7 @@ public interface EntityMapper {
      * Returns whether to keep a topic that has only an id. In requests it is also asked about an id beside a name,
      * because the broker may then use the id and ignore the name.
      *
-     * <p>The default keeps every id, so a mapper that isolates tenants must override it.
+     * <p>The default keeps every id. Outside a filter chain, a mapper that isolates tenants must override it.
      */
     default boolean keepsTopicId(UUID id) {
         return true;

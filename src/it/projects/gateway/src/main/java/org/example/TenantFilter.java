@@ -1,6 +1,5 @@
 package org.example;
 
-import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.entity.EntityMapper;
 import dev.wirecord.net.filter.*;
 import dev.wirecord.net.rule.RequestContext;
@@ -22,11 +21,10 @@ public final class TenantFilter implements Filter {
         this.tenantOf = tenantOf;
     }
 
-    /** Returns three filters. The second resolves topic ids through the third, which hides foreign topics, so theirs are unknown. */
+    /** Returns this filter behind an allow list, because renaming cannot restrict a request that names no topic or group. */
     public static List<Filter> of(Function<RequestContext, String> tenantOf) {
         return List.of(
                 Filter.allowClientApis(),
-                Filter.authorize((type, name, context) -> KafkaError.NONE),
                 new TenantFilter(tenantOf));
     }
 

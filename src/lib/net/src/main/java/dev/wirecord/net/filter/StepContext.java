@@ -69,6 +69,13 @@ final class StepContext implements FilterContext {
         }
     }
 
+    /** Reports that a policy resolves the topic ids of a request, as {@link FilterCall#noteResolvedIds} needs. */
+    static void noteResolvedIds(FilterContext context) {
+        if (context instanceof StepContext own && !own.step.isOwn()) {
+            own.call().noteResolvedIds(own.step.index());
+        }
+    }
+
     /** Marks this as the context of a handler, which never forwards its request. */
     void markHandler() {
         isHandler = true;

@@ -92,11 +92,9 @@ class ProduceOrderTest {
     void anyErrorOfAFilterForTheFirstBatchStopsTheNext() {
         for (KafkaError error : ALL_ERRORS) {
             Filter rejects = (request, context, next) -> context.reject(error);
-            Filter typed = Filter.of(
-                    ProduceRequest.class,
-                    (request, context, next) -> completedFuture(
-                            ERRORS.create(request, version, error).orElseThrow()));
-            for (Filter filter : List.of(rejects, typed)) {
+            Filter responds = (request, context, next) -> completedFuture(request.respond(
+                    ERRORS.create((ProduceRequest) request.body(), version, error).orElseThrow()));
+            for (Filter filter : List.of(rejects, responds)) {
                 reconnect(FilterChain.of(filter));
 
                 assertFalse(isDisconnect(send(batch(0, 0), 0)));
