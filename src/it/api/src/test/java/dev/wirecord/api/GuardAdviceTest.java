@@ -182,7 +182,10 @@ class GuardAdviceTest {
         Handler collector = new Handler() {
             @Override
             public void publish(LogRecord line) {
-                warnings.add(line.getThrown() == null ? line.getMessage() : line.getThrown().getMessage());
+                warnings.add(
+                        line.getThrown() == null
+                                ? line.getMessage()
+                                : line.getThrown().getMessage());
             }
 
             @Override

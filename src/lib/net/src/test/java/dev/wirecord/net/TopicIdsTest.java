@@ -47,8 +47,10 @@ class TopicIdsTest {
 
     private static final UUID UNKNOWN = new UUID(7, 7);
 
-    private static final Filter TENANT = (request, context, next) -> next.send(request.rename((type, name) -> "acme." + name))
-            .thenApply(response -> response.rename((type, name) -> name.startsWith("acme.") ? name.substring(5) : null));
+    private static final Filter TENANT =
+            (request, context, next) -> next.send(request.rename((type, name) -> "acme." + name))
+                    .thenApply(response ->
+                            response.rename((type, name) -> name.startsWith("acme.") ? name.substring(5) : null));
 
     private final MockBroker kafka = MockBroker.start();
     private final List<AutoCloseable> opened = new ArrayList<>();
@@ -77,7 +79,9 @@ class TopicIdsTest {
             }
             filled.add(codec.name());
         }
-        assertTrue(filled.containsAll(Set.of("ProduceRequest", "FetchRequest", "TxnOffsetCommitRequest")), filled::toString);
+        assertTrue(
+                filled.containsAll(Set.of("ProduceRequest", "FetchRequest", "TxnOffsetCommitRequest")),
+                filled::toString);
     }
 
     /** Seeded requests have every name that their version allows, so the previous test cannot find these APIs. */
@@ -85,12 +89,17 @@ class TopicIdsTest {
     void onlyMetadataAndDeleteTopicsLetAClientChooseBetweenNameAndId() {
         assertEquals(
                 List.of("MetadataRequest", "DeleteTopicsRequest"),
-                requests().filter(codec -> hasNameBesideId(codec, true)).map(MessageCodec::name).toList());
+                requests()
+                        .filter(codec -> hasNameBesideId(codec, true))
+                        .map(MessageCodec::name)
+                        .toList());
     }
 
     private static Stream<MessageCodec<?>> requests() {
         return Catalog.REGISTRY.apis().stream()
-                .filter(api -> api.request().filter(entry -> !entry.versions().isNone()).isPresent())
+                .filter(api -> api.request()
+                        .filter(entry -> !entry.versions().isNone())
+                        .isPresent())
                 .map(Api::apiKey)
                 .map(Catalog.REGISTRY::request);
     }
@@ -98,15 +107,23 @@ class TopicIdsTest {
     /** Searches a request for a nullable name beside an id, or the request and its response for any such name. */
     private static boolean hasNameBesideId(MessageCodec<?> request, boolean mustBeNullable) {
         return hasNameBesideId(request.schema().body(), mustBeNullable)
-                || (!mustBeNullable && hasNameBesideId(Catalog.REGISTRY.response(request.apiKey()).schema().body(), false));
+                || (!mustBeNullable
+                        && hasNameBesideId(
+                                Catalog.REGISTRY
+                                        .response(request.apiKey())
+                                        .schema()
+                                        .body(),
+                                false));
     }
 
     private static boolean hasNameBesideId(StructSchema struct, boolean mustBeNullable) {
         List<FieldSchema> fields = struct.fields();
         boolean hasName = fields.stream()
-                .anyMatch(field -> field.entityType() == EntityType.TOPIC_NAME && !(mustBeNullable && field.nullable().isNone()));
+                .anyMatch(field -> field.entityType() == EntityType.TOPIC_NAME
+                        && !(mustBeNullable && field.nullable().isNone()));
         return (hasName && fields.stream().anyMatch(field -> field.name().equals("TopicId")))
-                || fields.stream().anyMatch(field -> field.struct() != null && hasNameBesideId(field.struct(), mustBeNullable));
+                || fields.stream()
+                        .anyMatch(field -> field.struct() != null && hasNameBesideId(field.struct(), mustBeNullable));
     }
 
     private static <Q> List<Object> seenByTypedFilter(Class<Q> type, SeededExchange exchange) throws Exception {
@@ -156,7 +173,8 @@ class TopicIdsTest {
                 components.put(component.getName(), component.getAccessor().invoke(value));
                 assertNamed(components.get(component.getName()), exchange);
             }
-            assertFalse(components.containsKey("topicId") && components.containsValue(""), () -> exchange + ": " + value);
+            assertFalse(
+                    components.containsKey("topicId") && components.containsValue(""), () -> exchange + ": " + value);
         }
     }
 
@@ -164,13 +182,16 @@ class TopicIdsTest {
     void aTypedFilterDeniesATopicByName() throws Exception {
         UUID secret = create("secret");
         UUID news = create("news");
-        KafkaConnection client = connect(Filter.of(ProduceRequest.class, (request, context, next) ->
-                request.topicData().stream().anyMatch(topic -> topic.name().equals("secret"))
+        KafkaConnection client = connect(Filter.of(
+                ProduceRequest.class,
+                (request, context, next) -> request.topicData().stream()
+                                .anyMatch(topic -> topic.name().equals("secret"))
                         ? context.reject(KafkaError.TOPIC_AUTHORIZATION_FAILED)
                         : next.apply(request.toBuilder().acks((short) -1).build())));
 
         assertEquals(Map.of(secret, KafkaError.TOPIC_AUTHORIZATION_FAILED), produce(client, secret));
-        assertEquals(Map.of(news, KafkaError.NONE, UNKNOWN, KafkaError.UNKNOWN_TOPIC_ID), produce(client, UNKNOWN, news));
+        assertEquals(
+                Map.of(news, KafkaError.NONE, UNKNOWN, KafkaError.UNKNOWN_TOPIC_ID), produce(client, UNKNOWN, news));
         assertEquals(0, kafka.topic("secret").records().size());
         assertEquals(1, kafka.topic("news").records().size());
     }
@@ -179,12 +200,17 @@ class TopicIdsTest {
     void aTypedFilterThatChangesOnlyTheNameFails() throws Exception {
         UUID orders = create("orders");
         UUID review = create("review");
-        KafkaConnection client = connect(Filter.of(ProduceRequest.class, (request, context, next) -> next.apply(request.toBuilder()
-                .topicData(request.topicData().stream().map(topic -> topic.toBuilder().name("review").build()).toList())
-                .build())));
+        KafkaConnection client = connect(Filter.of(
+                ProduceRequest.class,
+                (request, context, next) -> next.apply(request.toBuilder()
+                        .topicData(request.topicData().stream()
+                                .map(topic -> topic.toBuilder().name("review").build())
+                                .toList())
+                        .build())));
 
         assertEquals(KafkaError.UNKNOWN_SERVER_ERROR, produce(client, orders).get(orders));
-        assertEquals(KafkaError.UNKNOWN_SERVER_ERROR, produce(client, orders, review).get(orders));
+        assertEquals(
+                KafkaError.UNKNOWN_SERVER_ERROR, produce(client, orders, review).get(orders));
         assertEquals(0, kafka.topic("orders").records().size());
     }
 
@@ -192,8 +218,9 @@ class TopicIdsTest {
     void aTypedFilterSeesTheNameOfATopicThatIsDeletedById() throws Exception {
         UUID kept = create("kept");
         UUID old = create("old");
-        KafkaConnection client = connect(Filter.of(DeleteTopicsRequest.class, (request, context, next) ->
-                request.topics().stream().anyMatch(topic -> "kept".equals(topic.name()))
+        KafkaConnection client = connect(Filter.of(
+                DeleteTopicsRequest.class,
+                (request, context, next) -> request.topics().stream().anyMatch(topic -> "kept".equals(topic.name()))
                         ? context.reject(KafkaError.POLICY_VIOLATION)
                         : next.apply(request.toBuilder().timeoutMs(5000).build())));
 
@@ -232,12 +259,22 @@ class TopicIdsTest {
         UUID foreign = create("other.orders");
         var topic = FetchRequest.FetchTopic.builder()
                 .topicId(foreign)
-                .partitions(List.of(FetchRequest.FetchPartition.builder().partitionMaxBytes(1000).build()))
+                .partitions(List.of(FetchRequest.FetchPartition.builder()
+                        .partitionMaxBytes(1000)
+                        .build()))
                 .build();
-        int session = send(connect(), FetchRequest.builder().sessionEpoch(0).topics(List.of(topic)).build()).sessionId();
+        int session = send(
+                        connect(),
+                        FetchRequest.builder()
+                                .sessionEpoch(0)
+                                .topics(List.of(topic))
+                                .build())
+                .sessionId();
         kafka.topic("other.orders").produce("key", "private");
 
-        FetchResponse response = send(connect(TENANT), FetchRequest.builder().sessionId(session).sessionEpoch(1).build());
+        FetchResponse response = send(
+                connect(TENANT),
+                FetchRequest.builder().sessionId(session).sessionEpoch(1).build());
 
         assertEquals(KafkaError.INVALID_FETCH_SESSION_EPOCH.code(), response.errorCode());
         assertEquals(List.of(), response.responses());
@@ -264,8 +301,14 @@ class TopicIdsTest {
     private UUID create(String topic) throws Exception {
         kafka.topic(topic).create(1);
         try (KafkaConnection direct = KafkaConnection.open(kafka.address())) {
-            var byName = MetadataRequest.MetadataRequestTopic.builder().name(topic).build();
-            return send(direct, MetadataRequest.builder().topics(List.of(byName)).build()).topics().get(0).topicId();
+            var byName =
+                    MetadataRequest.MetadataRequestTopic.builder().name(topic).build();
+            return send(
+                            direct,
+                            MetadataRequest.builder().topics(List.of(byName)).build())
+                    .topics()
+                    .get(0)
+                    .topicId();
         }
     }
 
@@ -281,12 +324,17 @@ class TopicIdsTest {
 
     private static ProduceRequest produceRequest(UUID... ids) {
         var partition = ProduceRequest.PartitionProduceData.builder()
-                .records(new RecordBatchBuilder().append(1, null, ByteBuffer.allocate(1)).build())
+                .records(new RecordBatchBuilder()
+                        .append(1, null, ByteBuffer.allocate(1))
+                        .build())
                 .build();
         return ProduceRequest.builder()
                 .acks((short) 1)
                 .topicData(Stream.of(ids)
-                        .map(id -> ProduceRequest.TopicProduceData.builder().topicId(id).partitionData(List.of(partition)).build())
+                        .map(id -> ProduceRequest.TopicProduceData.builder()
+                                .topicId(id)
+                                .partitionData(List.of(partition))
+                                .build())
                         .toList())
                 .build();
     }
@@ -295,13 +343,27 @@ class TopicIdsTest {
         Map<UUID, KafkaError> errors = new HashMap<>();
         send(client, produceRequest(ids))
                 .responses()
-                .forEach(topic -> errors.put(topic.topicId(), KafkaError.of(topic.partitionResponses().get(0).errorCode()).orElseThrow()));
+                .forEach(topic -> errors.put(
+                        topic.topicId(),
+                        KafkaError.of(topic.partitionResponses().get(0).errorCode())
+                                .orElseThrow()));
         return errors;
     }
 
     private static short delete(KafkaConnection client, UUID id) throws Exception {
-        var topic = DeleteTopicsRequest.DeleteTopicState.builder().name(null).topicId(id).build();
-        return send(client, DeleteTopicsRequest.builder().topics(List.of(topic)).timeoutMs(1000).build()).responses().get(0).errorCode();
+        var topic = DeleteTopicsRequest.DeleteTopicState.builder()
+                .name(null)
+                .topicId(id)
+                .build();
+        return send(
+                        client,
+                        DeleteTopicsRequest.builder()
+                                .topics(List.of(topic))
+                                .timeoutMs(1000)
+                                .build())
+                .responses()
+                .get(0)
+                .errorCode();
     }
 
     private static <R> R send(KafkaConnection client, KafkaRequest<R> request) throws Exception {

@@ -10,6 +10,7 @@ import dev.wirecord.annotation.EntityType;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
+import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.conversation.CallFailedException;
 import dev.wirecord.conversation.KafkaError;
@@ -25,13 +26,19 @@ class DefaultNamesTest {
 
     @KafkaMessage(type = MessageType.REQUEST, apiKey = 1790, versions = "0-1", flexible = "0+")
     record SweepRequest(
-            @KafkaField(entityType = EntityType.TOPIC_NAME, tag = 0, tagged = "0+", defaultValue = "orders") String topic,
-            @KafkaField(entityType = EntityType.GROUP_ID, versions = "1+", defaultValue = "billing") String group,
+            @KafkaField(entityType = EntityType.TOPIC_NAME, tag = 0, tagged = "0+", defaultValue = "orders")
+            String topic,
+
+            @KafkaField(entityType = EntityType.GROUP_ID, versions = "1+", defaultValue = "billing")
+            String group,
+
             List<Step> steps,
             @KafkaField(tag = 1, tagged = "0+") Step last)
             implements KafkaRequest<SweepResponse> {}
 
-    record Step(@KafkaField(entityType = EntityType.TOPIC_NAME, tag = 0, tagged = "0+", defaultValue = "audit") String topic) {}
+    record Step(
+            @KafkaField(entityType = EntityType.TOPIC_NAME, tag = 0, tagged = "0+", defaultValue = "audit")
+            String topic) {}
 
     @KafkaMessage(type = MessageType.RESPONSE, apiKey = 1790, versions = "0-1", flexible = "0+")
     record SweepResponse(String handled) {}
@@ -44,8 +51,16 @@ class DefaultNamesTest {
     void aPolicyGetsEachOmittedDefault() throws Exception {
         assertFails(KafkaError.TOPIC_AUTHORIZATION_FAILED, denying("orders"), DEFAULTS, 1);
         assertFails(KafkaError.TOPIC_AUTHORIZATION_FAILED, denying("billing"), DEFAULTS, 0);
-        assertFails(KafkaError.TOPIC_AUTHORIZATION_FAILED, denying("audit"), new SweepRequest("a", "b", List.of(NEWS, AUDIT), NEWS), 1);
-        assertFails(KafkaError.TOPIC_AUTHORIZATION_FAILED, denying("audit"), new SweepRequest("a", "b", List.of(), AUDIT), 1);
+        assertFails(
+                KafkaError.TOPIC_AUTHORIZATION_FAILED,
+                denying("audit"),
+                new SweepRequest("a", "b", List.of(NEWS, AUDIT), NEWS),
+                1);
+        assertFails(
+                KafkaError.TOPIC_AUTHORIZATION_FAILED,
+                denying("audit"),
+                new SweepRequest("a", "b", List.of(), AUDIT),
+                1);
     }
 
     @Test
@@ -64,7 +79,8 @@ class DefaultNamesTest {
         Step audit = new Step("acme.audit");
 
         assertEquals(
-                new SweepRequest("acme.orders", "acme.billing", List.of(audit, new Step("acme.news")), audit).toString(),
+                new SweepRequest("acme.orders", "acme.billing", List.of(audit, new Step("acme.news")), audit)
+                        .toString(),
                 call(prefix, DEFAULTS, 1));
         // Version 0 has no field for the group's new name.
         assertFails(KafkaError.POLICY_VIOLATION, prefix, DEFAULTS, 0);
@@ -78,26 +94,34 @@ class DefaultNamesTest {
             default -> name;
         }));
 
-        assertEquals(new SweepRequest("orders", "billing", List.of(NEWS, AUDIT), NEWS).toString(), call(swap, DEFAULTS, 0));
+        assertEquals(
+                new SweepRequest("orders", "billing", List.of(NEWS, AUDIT), NEWS).toString(), call(swap, DEFAULTS, 0));
     }
 
     private static Filter denying(String denied) {
-        return Filter.authorize((type, name, context) -> name.equals(denied) ? KafkaError.TOPIC_AUTHORIZATION_FAILED : KafkaError.NONE);
+        return Filter.authorize(
+                (type, name, context) -> name.equals(denied) ? KafkaError.TOPIC_AUTHORIZATION_FAILED : KafkaError.NONE);
     }
 
     private static void assertFails(KafkaError error, Filter guard, SweepRequest request, int version) {
         ExecutionException failure = assertThrows(ExecutionException.class, () -> call(guard, request, version));
-        assertEquals(error, assertInstanceOf(CallFailedException.class, failure.getCause()).error());
+        assertEquals(
+                error,
+                assertInstanceOf(CallFailedException.class, failure.getCause()).error());
     }
 
     /** Returns the text of the request that the handler has got. */
     private static String call(Filter guard, SweepRequest request, int version) throws Exception {
         try (KafkaServer server = KafkaServer.service()
                         .filter(guard)
-                        .filter(Filter.serve(SweepRequest.class, (handled, context) -> completedFuture(new SweepResponse(handled.toString()))))
+                        .filter(Filter.serve(
+                                SweepRequest.class,
+                                (handled, context) -> completedFuture(new SweepResponse(handled.toString()))))
                         .start();
-                KafkaConnection client = KafkaConnection.open(server.address())) {
-            return client.send(request, version).get(1, MINUTES).handled();
+                KafkaConnection client = KafkaConnection.to(server.address())
+                        .versions(List.of(new ApiVersionRange(1790, version, version)))
+                        .open()) {
+            return client.send(request).get(1, MINUTES).handled();
         }
     }
 }

@@ -34,8 +34,10 @@ final class DeadLetters {
             String source = value == null ? null : UTF_8.decode(value).toString();
             // The copy of a dead letter does not name its first source.
             if (source != null && (isDeadLetterTopic(source) || selection.test(source))) {
-                throw new RecordRejectedException("the dead letter can be a copy from a topic that Filter.records selects, so"
-                        + " it would bypass the mapper; select " + topic + " too if its readers may get mapped records");
+                throw new RecordRejectedException(
+                        "the dead letter can be a copy from a topic that Filter.records selects, so"
+                                + " it would bypass the mapper; select " + topic
+                                + " too if its readers may get mapped records");
             }
         }
     }

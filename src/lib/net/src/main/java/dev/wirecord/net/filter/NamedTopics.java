@@ -53,11 +53,13 @@ final class NamedTopics {
     }
 
     static CompletionStage<NamedTopics> of(Response response, FilterContext context) {
-        return resolve(response.entities().stream().filter(entity -> entity.name().isEmpty()), context);
+        return resolve(
+                response.entities().stream().filter(entity -> entity.name().isEmpty()), context);
     }
 
     private static CompletionStage<NamedTopics> resolve(Stream<Entity> entities, FilterContext context) {
-        return context.topicNames(entities.flatMap(entity -> entity.topicId().stream()).toList())
+        return context.topicNames(
+                        entities.flatMap(entity -> entity.topicId().stream()).toList())
                 .thenApply(NamedTopics::new);
     }
 
@@ -77,9 +79,10 @@ final class NamedTopics {
         return map(request, (name, id) -> {
             String resolved = names.get(id);
             if (resolved != null && name != null && !name.isEmpty() && !name.equals(resolved)) {
-                throw new IllegalStateException("a typed filter has given the id of topic " + resolved + " the name " + name
-                        + ", but the broker gets only the id; use Request.rename in a general filter, or set both the"
-                        + " name and the id");
+                throw new IllegalStateException(
+                        "a typed filter has given the id of topic " + resolved + " the name " + name
+                                + ", but the broker gets only the id; use Request.rename in a general filter, or set both the"
+                                + " name and the id");
             }
             return resolved == null ? name : absent;
         });
@@ -89,53 +92,107 @@ final class NamedTopics {
     private static Object map(Object body, Naming naming) {
         if (body instanceof ProduceRequest request) {
             return request.toBuilder()
-                    .topicData(each(request.topicData(), topic -> topic.toBuilder().name(naming.name(topic.name(), topic.topicId())).build()))
+                    .topicData(each(
+                            request.topicData(),
+                            topic -> topic.toBuilder()
+                                    .name(naming.name(topic.name(), topic.topicId()))
+                                    .build()))
                     .build();
         } else if (body instanceof ProduceResponse response) {
             return response.toBuilder()
-                    .responses(each(response.responses(), topic -> topic.toBuilder().name(naming.name(topic.name(), topic.topicId())).build()))
+                    .responses(each(
+                            response.responses(),
+                            topic -> topic.toBuilder()
+                                    .name(naming.name(topic.name(), topic.topicId()))
+                                    .build()))
                     .build();
         } else if (body instanceof FetchRequest request) {
             return request.toBuilder()
-                    .topics(each(request.topics(), topic -> topic.toBuilder().topic(naming.name(topic.topic(), topic.topicId())).build()))
-                    .forgottenTopicsData(each(request.forgottenTopicsData(), topic -> topic.toBuilder().topic(naming.name(topic.topic(), topic.topicId())).build()))
+                    .topics(each(
+                            request.topics(),
+                            topic -> topic.toBuilder()
+                                    .topic(naming.name(topic.topic(), topic.topicId()))
+                                    .build()))
+                    .forgottenTopicsData(each(
+                            request.forgottenTopicsData(),
+                            topic -> topic.toBuilder()
+                                    .topic(naming.name(topic.topic(), topic.topicId()))
+                                    .build()))
                     .build();
         } else if (body instanceof FetchResponse response) {
             return response.toBuilder()
-                    .responses(each(response.responses(), topic -> topic.toBuilder().topic(naming.name(topic.topic(), topic.topicId())).build()))
+                    .responses(each(
+                            response.responses(),
+                            topic -> topic.toBuilder()
+                                    .topic(naming.name(topic.topic(), topic.topicId()))
+                                    .build()))
                     .build();
         } else if (body instanceof OffsetCommitRequest request) {
             return request.toBuilder()
-                    .topics(each(request.topics(), topic -> topic.toBuilder().name(naming.name(topic.name(), topic.topicId())).build()))
+                    .topics(each(
+                            request.topics(),
+                            topic -> topic.toBuilder()
+                                    .name(naming.name(topic.name(), topic.topicId()))
+                                    .build()))
                     .build();
         } else if (body instanceof OffsetCommitResponse response) {
             return response.toBuilder()
-                    .topics(each(response.topics(), topic -> topic.toBuilder().name(naming.name(topic.name(), topic.topicId())).build()))
+                    .topics(each(
+                            response.topics(),
+                            topic -> topic.toBuilder()
+                                    .name(naming.name(topic.name(), topic.topicId()))
+                                    .build()))
                     .build();
         } else if (body instanceof TxnOffsetCommitRequest request) {
             return request.toBuilder()
-                    .topics(each(request.topics(), topic -> topic.toBuilder().name(naming.name(topic.name(), topic.topicId())).build()))
+                    .topics(each(
+                            request.topics(),
+                            topic -> topic.toBuilder()
+                                    .name(naming.name(topic.name(), topic.topicId()))
+                                    .build()))
                     .build();
         } else if (body instanceof TxnOffsetCommitResponse response) {
             return response.toBuilder()
-                    .topics(each(response.topics(), topic -> topic.toBuilder().name(naming.name(topic.name(), topic.topicId())).build()))
+                    .topics(each(
+                            response.topics(),
+                            topic -> topic.toBuilder()
+                                    .name(naming.name(topic.name(), topic.topicId()))
+                                    .build()))
                     .build();
         } else if (body instanceof OffsetFetchRequest request) {
             // Null stands for all topics.
             return request.toBuilder()
-                    .groups(each(request.groups(), group -> group.topics() == null ? group : group.toBuilder()
-                            .topics(each(group.topics(), topic -> topic.toBuilder().name(naming.name(topic.name(), topic.topicId())).build()))
-                            .build()))
+                    .groups(each(
+                            request.groups(),
+                            group -> group.topics() == null
+                                    ? group
+                                    : group.toBuilder()
+                                            .topics(each(
+                                                    group.topics(),
+                                                    topic -> topic.toBuilder()
+                                                            .name(naming.name(topic.name(), topic.topicId()))
+                                                            .build()))
+                                            .build()))
                     .build();
         } else if (body instanceof OffsetFetchResponse response) {
             return response.toBuilder()
-                    .groups(each(response.groups(), group -> group.toBuilder()
-                            .topics(each(group.topics(), topic -> topic.toBuilder().name(naming.name(topic.name(), topic.topicId())).build()))
-                            .build()))
+                    .groups(each(
+                            response.groups(),
+                            group -> group.toBuilder()
+                                    .topics(each(
+                                            group.topics(),
+                                            topic -> topic.toBuilder()
+                                                    .name(naming.name(topic.name(), topic.topicId()))
+                                                    .build()))
+                                    .build()))
                     .build();
         } else if (body instanceof DeleteTopicsRequest request) {
             return request.toBuilder()
-                    .topics(each(request.topics(), topic -> topic.toBuilder().name(naming.name(topic.name(), topic.topicId())).build()))
+                    .topics(each(
+                            request.topics(),
+                            topic -> topic.toBuilder()
+                                    .name(naming.name(topic.name(), topic.topicId()))
+                                    .build()))
                     .build();
         }
         return body;

@@ -92,8 +92,9 @@ class ProduceOrderTest {
     void anyErrorOfAFilterForTheFirstBatchStopsTheNext() {
         for (KafkaError error : ALL_ERRORS) {
             Filter rejects = (request, context, next) -> context.reject(error);
-            Filter responds = (request, context, next) -> completedFuture(request.respond(
-                    ERRORS.create((ProduceRequest) request.body(), version, error).orElseThrow()));
+            Filter responds = (request, context, next) ->
+                    completedFuture(request.respond(ERRORS.create((ProduceRequest) request.body(), version, error)
+                            .orElseThrow()));
             for (Filter filter : List.of(rejects, responds)) {
                 reconnect(FilterChain.of(filter));
 

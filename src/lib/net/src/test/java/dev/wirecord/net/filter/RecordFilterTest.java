@@ -612,7 +612,9 @@ class RecordFilterTest {
     void aSelectedDeadLetterTopicIsMapped() throws Exception {
         connection = connect(Filter.records(List.of("orders", "dlq.jobs")::contains, MARK, MARK));
 
-        assertEquals(List.of("0=tea!"), read(fetch(DEAD_LETTERS, 0, deadLetter("orders", "tea")).get(0).records()));
+        assertEquals(
+                List.of("0=tea!"),
+                read(fetch(DEAD_LETTERS, 0, deadLetter("orders", "tea")).get(0).records()));
     }
 
     private static Records deadLetter(String source, @Nullable String value) {
