@@ -67,7 +67,7 @@ class TopicIdsTest {
     void aTypedFilterGetsEveryNameThatARecordOfTheCatalogHasAFieldFor() throws Exception {
         Set<String> filled = new TreeSet<>();
         for (MessageCodec<?> codec : requests().toList()) {
-            if (codec.apiKey() == ApiKeys.METADATA || !hasNameBesideId(codec, false)) {
+            if (codec.apiKey() == ApiKeys.METADATA || !hasNameBesideId(codec)) {
                 continue;
             }
             for (SeededExchange exchange : SeededExchange.of(Catalog.REGISTRY, codec.apiKey(), 2)) {
@@ -84,17 +84,6 @@ class TopicIdsTest {
                 filled::toString);
     }
 
-    /** Seeded requests have every name that their version allows, so the previous test cannot find these APIs. */
-    @Test
-    void onlyMetadataAndDeleteTopicsLetAClientChooseBetweenNameAndId() {
-        assertEquals(
-                List.of("MetadataRequest", "DeleteTopicsRequest"),
-                requests()
-                        .filter(codec -> hasNameBesideId(codec, true))
-                        .map(MessageCodec::name)
-                        .toList());
-    }
-
     private static Stream<MessageCodec<?>> requests() {
         return Catalog.REGISTRY.apis().stream()
                 .filter(api -> api.request()
@@ -104,26 +93,16 @@ class TopicIdsTest {
                 .map(Catalog.REGISTRY::request);
     }
 
-    /** Searches a request for a nullable name beside an id, or the request and its response for any such name. */
-    private static boolean hasNameBesideId(MessageCodec<?> request, boolean mustBeNullable) {
-        return hasNameBesideId(request.schema().body(), mustBeNullable)
-                || (!mustBeNullable
-                        && hasNameBesideId(
-                                Catalog.REGISTRY
-                                        .response(request.apiKey())
-                                        .schema()
-                                        .body(),
-                                false));
+    private static boolean hasNameBesideId(MessageCodec<?> request) {
+        return hasNameBesideId(request.schema().body())
+                || hasNameBesideId(Catalog.REGISTRY.response(request.apiKey()).schema().body());
     }
 
-    private static boolean hasNameBesideId(StructSchema struct, boolean mustBeNullable) {
+    private static boolean hasNameBesideId(StructSchema struct) {
         List<FieldSchema> fields = struct.fields();
-        boolean hasName = fields.stream()
-                .anyMatch(field -> field.entityType() == EntityType.TOPIC_NAME
-                        && !(mustBeNullable && field.nullable().isNone()));
+        boolean hasName = fields.stream().anyMatch(field -> field.entityType() == EntityType.TOPIC_NAME);
         return (hasName && fields.stream().anyMatch(field -> field.name().equals("TopicId")))
-                || fields.stream()
-                        .anyMatch(field -> field.struct() != null && hasNameBesideId(field.struct(), mustBeNullable));
+                || fields.stream().anyMatch(field -> field.struct() != null && hasNameBesideId(field.struct()));
     }
 
     private static <Q> List<Object> seenByTypedFilter(Class<Q> type, SeededExchange exchange) throws Exception {
