@@ -4,6 +4,7 @@ import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.logical.Events;
 import dev.wirecord.logical.NamedValues;
+import dev.wirecord.logical.TypeIds;
 
 /** Adds the likely cause to the error for a value by name: its writer has another declaration than this reader. */
 final class EventMismatch {
@@ -15,7 +16,16 @@ final class EventMismatch {
      *
      * @param body a reader at the start of the value's body
      */
-    static MalformedMessageException explain(MalformedMessageException error, MessageCodec<?> codec, ByteReader body) {
+    static RuntimeException explain(RuntimeException error, MessageCodec<?> codec, int version, ByteReader body) {
+        return TypeIds.mismatch(body, codec::schema, version)
+                .map(RuntimeException.class::cast)
+                .orElseGet(() -> error instanceof MalformedMessageException malformed
+                        ? addCause(malformed, codec, body)
+                        : error);
+    }
+
+    private static MalformedMessageException addCause(
+            MalformedMessageException error, MessageCodec<?> codec, ByteReader body) {
         if (NamedValues.fields(body).isEmpty()) {
             return error;
         }

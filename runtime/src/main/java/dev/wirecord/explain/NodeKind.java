@@ -28,8 +28,8 @@ public enum NodeKind {
     /** A record, or a message before record batches that is one. */
     RECORD,
     /**
-     * A part that the formats of batches and records fix, and no schema; also the version before a nested message. Parts
-     * may have parts: the headers of a record do.
+     * A part that the formats of batches and records fix, and no schema; also the version before a nested message, and the
+     * type id in the tag section of an event. Parts may have parts: the headers of a record do.
      */
     PART,
     /**

@@ -1,6 +1,7 @@
 package dev.wirecord.explain;
 
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.logical.TypeIds;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.walk.LengthPrefix;
 import dev.wirecord.walk.PartKind;
@@ -53,6 +54,9 @@ final class TreeBuilder implements WalkVisitor {
     @Override
     public void begin(PartKind part, String name, String type, FieldSchema field, int offset) {
         begin(NodeKind.of(part), name, type, field, offset);
+        if (part == PartKind.PART) {
+            current.note = "tag " + TypeIds.TAG + ", size 4 and the CRC-32 of the event's name";
+        }
     }
 
     private void begin(NodeKind kind, String name, String type, FieldSchema field, int offset) {

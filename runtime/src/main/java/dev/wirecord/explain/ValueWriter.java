@@ -2,6 +2,7 @@ package dev.wirecord.explain;
 
 import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.logical.TypeIds;
 import dev.wirecord.schema.ArrayType;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.FieldType;
@@ -12,6 +13,9 @@ import dev.wirecord.schema.Versions;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /**
@@ -40,8 +44,18 @@ public final class ValueWriter {
     public static byte[] write(MessageSchema message, int version, FieldValues values) {
         message.requireVersion(version);
         ByteWriter out = new ByteWriter();
-        new ValueWriter(message, version, out).struct(message.body(), values);
+        new ValueWriter(message, version, out).struct(message.body(), withTypeId(message, values));
         return out.toByteArray();
+    }
+
+    private static FieldValues withTypeId(MessageSchema message, FieldValues values) {
+        OptionalInt id = TypeIds.of(message);
+        if (id.isEmpty()) {
+            return values;
+        }
+        SortedMap<Integer, ByteBuffer> tags = new TreeMap<>(values.unknownTags());
+        tags.put(TypeIds.TAG, ByteBuffer.allocate(Integer.BYTES).putInt(0, id.getAsInt()));
+        return new FieldValues(values.fields(), tags);
     }
 
     private void struct(StructSchema struct, FieldValues values) {

@@ -15,7 +15,8 @@ public enum PartKind {
     UNKNOWN_TAGGED_FIELD(PathStep.UNKNOWN_TAG),
     TAG(PathStep.NONE),
     SIZE(PathStep.NONE),
-    DATA(PathStep.NONE);
+    DATA(PathStep.NONE),
+    PART(PathStep.WORD);
 
     private final PathStep step;
 

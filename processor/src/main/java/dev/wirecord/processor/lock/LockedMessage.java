@@ -15,6 +15,7 @@ import java.util.List;
  * @param flexible those of them, and of all to come, that are flexible
  * @param format the format whose {@link JavaFacts} the block has; it gets the others when its record is next compiled
  * @param keepsTags whether a release has kept the unknown tags of the message's body
+ * @param typeId the type id that stored values may have
  * @param fields its fields
  */
 record LockedMessage(
@@ -24,6 +25,7 @@ record LockedMessage(
         Versions flexible,
         int format,
         boolean keepsTags,
+        LockedTypeId typeId,
         List<LockedField> fields) {
 
     /** The {@code api} of a {@code @KafkaEvent}. */
@@ -101,7 +103,7 @@ record LockedMessage(
 
     /** Returns the format that a file needs for this block. */
     int fileFormat() {
-        if (!equals(withoutMissingValues())) {
+        if (!typeId.equals(LockedTypeId.NONE) || !equals(withoutMissingValues())) {
             return LockFile.LATEST_FORMAT;
         }
         return isByName() ? LockFile.FORMAT_BY_NAME : LockFile.FORMAT;
@@ -121,15 +123,20 @@ record LockedMessage(
                 flexible,
                 earlier,
                 keepsTags && earlier >= 2,
+                typeId,
                 LockedField.withFacts(fields, facts -> facts.inFormat(earlier)));
     }
 
     LockedMessage withFields(List<LockedField> newFields) {
-        return new LockedMessage(record, api, versions, flexible, format, keepsTags, newFields);
+        return new LockedMessage(record, api, versions, flexible, format, keepsTags, typeId, newFields);
+    }
+
+    LockedMessage withTypeId(LockedTypeId id) {
+        return new LockedMessage(record, api, versions, flexible, format, keepsTags, id, fields);
     }
 
     LockedMessage withRecord(String name) {
-        return new LockedMessage(name, api, versions, flexible, format, keepsTags, fields);
+        return new LockedMessage(name, api, versions, flexible, format, keepsTags, typeId, fields);
     }
 
     /** Returns whether the message has this block's key. The keys of log records are scoped by package. */

@@ -43,6 +43,7 @@ final class WaivedEdits {
                 later.flexible(),
                 earlier.format(),
                 earlier.keepsTags(),
+                later.typeId(),
                 applyToStruct(earlier.fields(), later.fields(), now.record()));
     }
 

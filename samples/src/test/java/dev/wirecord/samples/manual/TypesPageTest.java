@@ -136,7 +136,7 @@ class TypesPageTest {
     }
     // end::classes[]
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, name = "Customer")
     record CustomerRecord(String id, int points) {}
 
     @SuppressWarnings("wirecord") // This test takes the place of a wire lock.

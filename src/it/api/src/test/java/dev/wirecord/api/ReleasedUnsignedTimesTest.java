@@ -482,7 +482,9 @@ class ReleasedUnsignedTimesTest {
         private Path schemas = WIDE.resolve("schemas").toAbsolutePath();
 
         Project(Path release) throws IOException {
-            Compilation.sources(release.resolve("src/org/example/delivery"), sources);
+            for (Path file : Compilation.sources(release.resolve("src/org/example/delivery"), sources)) {
+                Files.writeString(file, ReleasedValuesContract.withoutTypeId(Files.readString(file)));
+            }
             Files.copy(release.resolve("wire.lock"), lock);
             Files.copy(lock, base);
         }

@@ -33,13 +33,13 @@ class ByNameTest {
 
     private static final CodecRegistry REGISTRY = CodecRegistry.load();
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedOrder(String id, int count, String note) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedCopy(Integer count, TaggedFields unknown) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedEmpty() {}
 
     @Test
@@ -75,7 +75,7 @@ class ByNameTest {
         assertThrows(InvalidValueException.class, () -> encode(NamedCopy.class, new NamedCopy(null, all)));
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedUnknown(TaggedFields unknown) {}
 
     enum OldStage {
@@ -89,10 +89,10 @@ class ByNameTest {
         PAID
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record OldStages(OldStage one, OpenEnum<OldStage> open, Map<OldStage, String> keys, OldStage missing) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Stages(
             Stage one,
             OpenEnum<Stage> open,
@@ -131,7 +131,7 @@ class ByNameTest {
         }
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedDefaults(
             long total,
             @KafkaField(defaultValue = "1.5") float factor,
@@ -156,7 +156,7 @@ class ByNameTest {
         assertEquals(defaults, convert(NamedDefaults.class, defaults, NamedDefaults.class));
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedPrimitives(
             @KafkaField(defaultValue = "true") boolean flag,
             @KafkaField(defaultValue = "1") byte tiny,
@@ -167,7 +167,7 @@ class ByNameTest {
             @KafkaField(defaultValue = "6.5") double ratio) {}
 
     /** The tag of {@code trades} is lower than the others, so a reader that lacks it finds no field in the expected order. */
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedBoxes(
             String trades,
             Boolean flag,
@@ -203,7 +203,7 @@ class ByNameTest {
                 3, REGISTRY.codec(NamedPrimitives.class).at(1).decode(stored).count());
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     static class NamedBean {
         final int fixed;
         long direct = 5;
@@ -257,7 +257,7 @@ class ByNameTest {
         Long sum();
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedSpellings(
             @JsonProperty("order-id") String number,
             @JsonProperty boolean isActive,
@@ -282,10 +282,10 @@ class ByNameTest {
 
     record ShortLine(String sku) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedCart(Set<Line> lines) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedShortCart(Set<ShortLine> lines) {}
 
     @Test
@@ -297,7 +297,7 @@ class ByNameTest {
                 convert(NamedCart.class, cart, NamedShortCart.class).lines());
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     sealed interface NamedEvent {
         record Placed(String id) implements NamedEvent {}
 
@@ -307,7 +307,7 @@ class ByNameTest {
         record Other(TaggedFields fields) implements NamedEvent {}
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     sealed interface NamedEventCopy {
         @KafkaStruct(name = "Placed")
         record Created(String id) implements NamedEventCopy {}
@@ -348,7 +348,7 @@ class ByNameTest {
         record Other(TaggedFields fields) implements Method {}
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record NamedPayment(List<Method> methods) {}
 
     @Test

@@ -123,7 +123,10 @@ class TagSectionsTest {
                         zoned.toOffsetDateTime(),
                         zoned,
                         OpenEnum.unknown("HOLIDAY")));
-        assertArrayEquals(new byte[1], codec.encode(new TagSectionsTest_SectionRareValuesBuilder().build()));
+        // Only the type id.
+        assertArrayEquals(
+                HexFormat.of().parseHex("015704af33555a"),
+                codec.encode(new TagSectionsTest_SectionRareValuesBuilder().build()));
     }
 
     private static <T> void assertMatchesSchema(VersionedCodec<T> codec, T value) {

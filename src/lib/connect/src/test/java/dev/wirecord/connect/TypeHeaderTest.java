@@ -48,6 +48,18 @@ class TypeHeaderTest {
         assertTrue(message.contains("topic t: the header wirecord.value.type names Payment, not Sale"), message);
     }
 
+    @KafkaEvent(byName = true)
+    record Return(String id) {}
+
+    @Test
+    void aSinkRejectsTheTypeIdOfAnotherEventWithoutAHeaderOrConfig() {
+        String message = String.valueOf(
+                assertThrows(DataException.class, () -> converter(Return.class).toConnectData("t", SALE))
+                        .getMessage());
+
+        assertTrue(message.contains("the value is another event"), message);
+    }
+
     @Test
     void aSinkAcceptsItsOwnHeaderNoHeaderATombstoneAndAChangelog() {
         assertEquals("17", id(converter.toConnectData("t", typed("Payment", "Sale"), SALE)));

@@ -123,6 +123,20 @@ class LinesTest {
         assertEquals(decoded, print(record));
     }
 
+    @KafkaEvent(byName = true)
+    record Sale(String id) {}
+
+    @Test
+    void aValueWithTheTypeIdOfAnotherEventIsUnreadable() throws IOException {
+        configs.put("value.schema.file", export(Visit.class));
+        byte[] sale = LinesTest_SaleCodec.INSTANCE.encodeWithVersion(new Sale("17"), 1);
+
+        String line = print(record(null, sale));
+
+        assertTrue(line.startsWith(json("{'_error':")) && line.contains("the value is another event"), line);
+        assertArrayEquals(sale, parse(line).value());
+    }
+
     @Test
     void anEventByNameOmitsItsNulls() throws IOException {
         configs.put("value.schema.file", export(Visit.class));

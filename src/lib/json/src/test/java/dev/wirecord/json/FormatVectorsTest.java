@@ -166,7 +166,7 @@ class FormatVectorsTest {
         TaggedFields unknown = TaggedFields.EMPTY;
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Parcel(
             String orderId,
             int count,
@@ -197,8 +197,16 @@ class FormatVectorsTest {
     @KafkaEvent
     record Gauge(@KafkaField(tag = 0, defaultValue = "NaN") double limit) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Invocation(List<Object> arguments) {}
+
+    @KafkaEvent(byName = true)
+    record Shipment(String id, @KafkaField(tag = 0) String zone, TaggedFields unknown) {}
+
+    @KafkaEvent(byName = true)
+    sealed interface Alert {
+        record Late(String id) implements Alert {}
+    }
 
     record Entrant(byte rank, String name) {}
 
@@ -217,6 +225,8 @@ class FormatVectorsTest {
             FormatVectorsTest_ReadingCodec.INSTANCE,
             FormatVectorsTest_GaugeCodec.INSTANCE,
             FormatVectorsTest_InvocationCodec.INSTANCE,
+            FormatVectorsTest_ShipmentCodec.INSTANCE,
+            FormatVectorsTest_AlertCodec.INSTANCE,
             FormatVectorsTest_RankingCodec.INSTANCE);
 
     @Test

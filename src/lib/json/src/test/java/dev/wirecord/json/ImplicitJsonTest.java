@@ -46,28 +46,28 @@ import tools.jackson.databind.json.JsonMapper;
 @SuppressWarnings("wirecord") // There is no wire lock.
 class ImplicitJsonTest {
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Implicit(Object any, Map<String, Object> labels, JsonNode node) {}
 
-    @KafkaEvent(byName = true, adapters = AsJson.class)
+    @KafkaEvent(byName = true, typeId = false, adapters = AsJson.class)
     record Explicit(Object any, Map<String, Object> labels, JsonNode node) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Values(List<@Nullable Object> values) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record AnyValues(Object values) {}
 
-    @KafkaEvent(byName = true, adapters = AsJson.class)
+    @KafkaEvent(byName = true, typeId = false, adapters = AsJson.class)
     record Elements(List<Object> values) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Node2(JsonNode node) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Node3(tools.jackson.databind.JsonNode node) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record ExplicitNode3(@KafkaField(adapter = AsJson.class) tools.jackson.databind.JsonNode node) {}
 
     record Point(int x) {}
@@ -84,7 +84,7 @@ class ImplicitJsonTest {
         }
     }
 
-    @KafkaEvent(byName = true, adapters = Beans.class)
+    @KafkaEvent(byName = true, typeId = false, adapters = Beans.class)
     record Converted(Map<String, Object> labels) {}
 
     private static final CodecRegistry CODECS = CodecRegistry.load();

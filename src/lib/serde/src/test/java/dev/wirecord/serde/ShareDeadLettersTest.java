@@ -53,10 +53,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShareDeadLettersTest {
 
     // Each decodes the other's bytes without an error.
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Invoice(String id, Long total) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Report(String id, Double total) {}
 
     private static final String CLASS = "wirecord.value.class";
@@ -220,7 +220,7 @@ class ShareDeadLettersTest {
         Class<?> copy = Generation.compile(
                 directory.resolve("copy"),
                 "Amount",
-                "@KafkaEvent(byName = true, copyOf = \"Invoice.json\") public record Amount(Long total) {}",
+                "@KafkaEvent(byName = true, typeId = false, copyOf = \"Invoice.json\") public record Amount(Long total) {}",
                 "-Awirecord.schemas=" + directory);
         configs.put(CLASS, copy);
 

@@ -46,20 +46,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TypeHeaderTest {
 
-    // By name, each of these decodes as an empty value of the other.
-    @KafkaEvent(byName = true)
+    // Without a type id, each of these decodes as an empty value of the other.
+    @KafkaEvent(byName = true, typeId = false)
     record Sale(String id) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Payment(String saleId) {}
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, typeId = false)
     record Delivery(String id, Place place) {
         record Place(String street, String city) {}
     }
 
     interface Elsewhere {
-        @KafkaEvent(byName = true)
+        @KafkaEvent(byName = true, typeId = false)
         record Sale(String channel) {}
     }
 
@@ -315,7 +315,7 @@ class TypeHeaderTest {
     void aRenamedEventKeepsItsHeaderWithTheNameAttribute(@TempDir Path directory) throws Exception {
         configs.remove("wirecord.value.topics");
         configs.put("wirecord.value.class", Generation.compile(directory.resolve("renamed"), "Charge", """
-            @KafkaEvent(byName = true, name = "Payment")
+            @KafkaEvent(byName = true, typeId = false, name = "Payment")
             public record Charge(String saleId) {}
             """));
 

@@ -1,0 +1,171 @@
+package dev.wirecord.processor.lock;
+
+import static dev.wirecord.processor.fixture.Sources.source;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.processor.fixture.Workspace;
+import dev.wirecord.support.Page;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Test;
+
+/** An event never gains, loses or changes its type id silently, and the first advice of each error keeps its bytes. */
+class TypeIdTest extends AdviceFixture {
+
+    private static final String WITHOUT_ID = "000101d0ce6b03033137";
+
+    // zlib.crc32(b"Order") is 0x34e8bc9c.
+    private static final String WITH_ID = "000102570434e8bc9cd0ce6b03033137";
+
+    private static final String RELEASED_LOCK = """
+            format 4
+
+            shop.Order: event-by-name, versions 1, flexible 0+
+              hash 5c265a65-56ee4ccd
+              Id string 1+ tag 1763152 nullable 1+ default null
+            """;
+
+    private static JavaFileObject event(String attributes) {
+        return source("shop.Order", "@KafkaEvent(byName = true" + attributes + ") public record Order(String id) {}");
+    }
+
+    private static String write(MessageCodec<Object> codec) throws ReflectiveOperationException {
+        return HexFormat.of().formatHex(codec.encodeWithVersion(create(codec, "17"), 1));
+    }
+
+    private static String decode(MessageCodec<Object> codec, String hex) {
+        return codec.decodeWithVersion(HexFormat.of().parseHex(hex)).toString();
+    }
+
+    private static String firstAdvice(String id, Workspace workspace, JavaFileObject source) {
+        String error = errors(workspace.compile(source)).get(0);
+        assertTrue(error.contains("[" + id + "]"), error);
+        return ", " + Page.matches("`([^`]*)`", error).get(0);
+    }
+
+    private Workspace unlocked(String option) throws IOException {
+        return new Workspace(Files.createTempDirectory(folder, "classes")).withOption(option);
+    }
+
+    private String export(String name, String attributes) throws IOException {
+        Path schemas = Files.createTempDirectory(folder, "schemas");
+        assertCompiles(
+                unlocked("-Awirecord.lock=none").withOption("-Awirecord.export=" + schemas),
+                source(
+                        "shop." + name,
+                        "@KafkaEvent(byName = true%s) public record %s(String id) {}".formatted(attributes, name)));
+        return "-Awirecord.schemas=" + schemas;
+    }
+
+    @Test
+    void aNewEventHasTheIdAndALockThatEarlierReleasesReject() throws Exception {
+        MessageCodec<Object> codec = compile(event(""));
+
+        assertEquals(WITH_ID, write(codec));
+        assertEquals("Order[id=17]", decode(codec, WITHOUT_ID));
+        assertEquals(List.of("shop.Order: event-by-name, versions 1, flexible 0+, type-id Order"), blocks());
+        assertTrue(lockText().contains("\nformat 5\n"), lockText());
+    }
+
+    @Test
+    void aReleasedEventKeepsItsBytesAndItsLockAfterTheFirstAdvice() throws Exception {
+        Files.writeString(lock(), RELEASED_LOCK);
+
+        assertEquals(WITHOUT_ID, write(compile(event(firstAdvice("TypeIdUnstated", clean(), event(""))))));
+        assertTrue(lockText().contains("\nformat 4\n"), lockText());
+        assertRejected("[TypeIdUnstated]", clean(), event(""));
+    }
+
+    @Test
+    void aReleasedEventThatStatesTheIdReadsItsStoredValues() throws Exception {
+        Files.writeString(lock(), RELEASED_LOCK);
+
+        assertEquals("Order[id=17]", decode(compile(event(", typeId = true")), WITHOUT_ID));
+        assertEquals(WITH_ID, write(compile(event(""))));
+    }
+
+    @Test
+    void aModuleWithoutALockMustStateTheIdBeforeItIsAskedForOne() throws Exception {
+        String noLock = "-Awirecord.lock.mode=update";
+        String advice = firstAdvice("TypeIdUnstated", unlocked(noLock), event(""));
+
+        assertTrue(unlocked(noLock).compile(event(advice)).contains("[EventWithoutLock]"));
+        assertEquals(WITHOUT_ID, write(compile(event(advice))));
+    }
+
+    @Test
+    void anotherNameIsRejectedEvenAfterTheIdWasTurnedOff() throws Exception {
+        String renamed = ", name = \"Purchase\"";
+        compile(event(""));
+        assertEquals(WITH_ID, write(compile(event(firstAdvice("LockTypeIdChanged", clean(), event(renamed))))));
+
+        assertEquals("Order[id=17]", decode(compile(event(renamed + ", typeId = false")), WITH_ID));
+        assertEquals(List.of("shop.Order: event-by-name, versions 1, flexible 0+, former-type-id Order"), blocks());
+        assertRejected("[LockTypeIdChanged]", clean(), event(renamed + ", typeId = true"));
+    }
+
+    @Test
+    void theAdvisedEditOfTheLockAllowsAnotherNameButTheBaseDoesNot() throws Exception {
+        JavaFileObject renamed = event(", name = \"Purchase\", typeId = true");
+        compile(event(""));
+        Path base = Files.copy(lock(), folder.resolve("base.lock"));
+        String error = errors(clean().compile(renamed)).get(0);
+
+        String removed = Page.matches("remove \"([^\"]*)\"", error).get(0);
+        Files.writeString(lock(), Files.readString(lock()).replace(removed, ""));
+        compile(renamed);
+
+        assertRejected("the type id of Order", clean("-Awirecord.lock.base=" + base), renamed);
+    }
+
+    @Test
+    void theTagOfARemovedFieldIsNotTakenForTheId() throws Exception {
+        String declaration = "@KafkaEvent(byName = true, typeId = %s) public record Order(%s String id) {}";
+        compile(source("shop.Order", declaration.formatted(false, "@KafkaField(tag = 87) String note,")));
+        compile(source("shop.Order", declaration.formatted(false, "")));
+
+        assertRejected("[TypeIdTag]", clean(), source("shop.Order", declaration.formatted(true, "")));
+    }
+
+    @Test
+    void aLockedCopyStatesWhetherItFollowsAnOriginalThatGainsTheId() throws Exception {
+        String copyOf = ", copyOf = \"Order.json\"";
+        Workspace before = clean(export("Order", ", typeId = false"));
+        assertCompiles(before, event(copyOf));
+        assertEquals(WITHOUT_ID, write(codec(before)));
+
+        String schemas = export("Order", "");
+        assertRejected("[TypeIdUnstated]", clean(schemas), event(copyOf));
+        Workspace after = clean(schemas);
+        assertCompiles(after, event(copyOf + ", typeId = true"));
+        assertEquals(WITH_ID, write(codec(after)));
+    }
+
+    @Test
+    void aConsumersOwnClassReadsTheWritersValuesAfterEitherAdvice() throws Exception {
+        String view = ", name = \"OrderView\"";
+        MessageCodec<Object> own = compile(event(view));
+        String error = assertThrows(MalformedMessageException.class, () -> decode(own, WITH_ID))
+                .getMessage();
+        assertFalse(error.contains("`name"), error);
+
+        Workspace copy = clean(export("Order", ""));
+        assertNotes(List.of("[LockCopyCorrected]"), copy, event(view + ", copyOf = \"Order.json\""));
+        assertEquals(WITH_ID, write(codec(copy)));
+        assertEquals("Order[id=17]", decode(codec(copy), WITH_ID));
+
+        String advice = ", " + Page.matches("`([^`]*)`", error).get(0);
+        MessageCodec<Object> withoutId = compile(event(view + advice));
+        assertEquals("Order[id=17]", decode(withoutId, WITH_ID));
+        assertEquals("Order[id=17]", decode(withoutId, write(own)));
+    }
+}
