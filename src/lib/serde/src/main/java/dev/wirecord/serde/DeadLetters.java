@@ -1,5 +1,6 @@
 package dev.wirecord.serde;
 
+import dev.wirecord.logical.TypeIds;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ final class DeadLetters {
                 || (TopicNames.hasDeadLetterPrefix(topic) && (isRepublished || mapping.unmapped() == null));
         ValueEncoder<T> listed = mapping.find(topic, headers);
         boolean isOtherClass = listed == null || listed.forClassOf(value) == null;
-        ValueEncoder<T> named = isOtherClass ? TypeHeader.encoder(mapping, topic, headers, value) : null;
+        ValueEncoder<T> named = isOtherClass ? identifiable(mapping, topic, headers, value) : null;
         if (named != null && (holdsDeadLetters || !SourceHeader.of(headers).isEmpty())) {
             return named.withoutCeiling();
         }
@@ -45,5 +46,16 @@ final class DeadLetters {
                 .min(Comparator.comparing(ValueEncoder::versions))
                 .map(ValueEncoder::withoutCeiling)
                 .orElse(null);
+    }
+
+    /** Returns the encoder of the value's class if its readers can select that class, by the type header or the type id. */
+    private static <T> @Nullable ValueEncoder<T> identifiable(
+            ByTopic<ValueEncoder<T>> mapping, String topic, @Nullable Headers headers, T value) {
+        ValueEncoder<T> encoder = TypeHeader.encoderByName(mapping, value);
+        boolean hasHeader = TypeHeader.appliesTo(mapping, topic) && headers != null;
+        return encoder != null
+                        && (hasHeader || TypeIds.of(encoder.codec().schema()).isPresent())
+                ? encoder
+                : null;
     }
 }
