@@ -44,8 +44,12 @@ final class MessageJson {
     /** Adds a field; tagged ones are among the others. */
     private void add(ObjectNode fields, MessageNode part, String message) {
         switch (part.kind()) {
-            case TAG_SECTION, TAGGED_FIELD -> part.children().forEach(child -> add(fields, child, message));
-            case TAG, SIZE, UNKNOWN_TAGGED_FIELD -> {}
+            case TAG_SECTION ->
+                part.children().stream()
+                        .filter(child -> child.kind() == NodeKind.TAGGED_FIELD)
+                        .forEach(child -> add(fields, child, message));
+            case TAGGED_FIELD -> part.children().forEach(child -> add(fields, child, message));
+            case TAG, SIZE -> {}
             default -> fields.set(FieldPaths.component(part.name()), value(part, message));
         }
     }

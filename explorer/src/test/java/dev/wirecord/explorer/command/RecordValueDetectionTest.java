@@ -103,6 +103,35 @@ class RecordValueDetectionTest {
                 """.formatted(name, field, tag));
     }
 
+    private void eventWithTypeId(String name, String id) throws IOException {
+        eventByName(name, "Id", 1763152);
+        Path file = schemas.resolve(name + ".json");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace("}]}", ", \"about\": \"[wirecord: message event type-id=" + id + "] \"}]}"));
+    }
+
+    @Test
+    void theTypeIdIdentifiesTheSchemaAndIsNotAnUnknownTag() throws IOException {
+        eventByName("Payment", "OrderId", 561301);
+        eventWithTypeId("Order", "34e8bc9c");
+        eventWithTypeId("Shipment", "fbbd428a");
+        String shipment = "0001 03 5704fbbd428a 95a122 03 033137 90fb67 02 0261";
+
+        Run explained = run("explain", shipment).expect(0);
+        assertStartsWith(explained, "Read as a version-prefixed Shipment v1, from hex.");
+        assertTrue(explained.out().matches("(?s).*typeId[^\n]*fbbd428a.*"), explained.out());
+        assertFalse(explained.out().contains("inferred"), explained.out());
+
+        Run decoded = run("decode", "0001 02 5704fbbd428a d0ce6b 03 033137").expect(0);
+        assertEquals("{\"id\":\"17\"}", decoded.json().toString());
+        assertEquals(List.of("Shipment v1, 16 bytes"), decoded.err().lines().toList());
+
+        Run other = Run.of("decode", "--schemas", schemas.toString(), "--prefixed", "--api", "Order", shipment);
+        assertTrue(other.expect(1).err().contains("the value is another event"), other.err());
+    }
+
     @Test
     void theSchemaWithTheFewestUnknownTagsIsPreferred() throws IOException {
         eventByName("Account", "Id", 1763152);

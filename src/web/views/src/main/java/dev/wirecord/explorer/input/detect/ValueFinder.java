@@ -31,7 +31,7 @@ public final class ValueFinder {
 
     private final byte[] bytes;
 
-    /** The valid messages with the fewest unknown tags, because any event by name can read any other. */
+    /** The valid messages with the highest rank, because an event by name can read any value without a type id. */
     private final List<String> valid = new ArrayList<>();
 
     /** The first of those, or else of the messages that the bytes fit furthest. */
@@ -40,14 +40,13 @@ public final class ValueFinder {
     /** Tries the bytes as each custom data message of the registry. */
     public ValueFinder(CodecRegistry registry, Explainer explainer, byte[] bytes) {
         this.bytes = bytes;
-        int furthest = -1;
+        long furthest = -1;
         for (CodecEntry entry : registry.entries()) {
             if (entry.type() == MessageType.DATA
                     && !CustomNames.isKafkaClass(entry.recordName())
                     && PrefixedTree.hasPrefix(entry.versions(), bytes)) {
                 Recognition found = explain(EntrySchemas.of(registry, entry), bytes, explainer);
-                int progress = progress(found.tree())
-                        - (found.isSound() ? unknownTags(found.tree().root()) : 0);
+                long progress = rank(found.tree());
                 if (progress > furthest) {
                     best = found;
                     furthest = progress;
@@ -108,6 +107,14 @@ public final class ValueFinder {
             }
         }
         return new Recognition(name, tree, List.of());
+    }
+
+    /** Ranks a message by how far the bytes are valid, then by a matching type id, and then by its unknown tags. */
+    private static long rank(MessageTree tree) {
+        if (!tree.isSound()) {
+            return progress(tree);
+        }
+        return (ValueTags.hasTypeId(tree) ? Long.MAX_VALUE : Integer.MAX_VALUE) - unknownTags(tree.root());
     }
 
     private static int unknownTags(MessageNode node) {

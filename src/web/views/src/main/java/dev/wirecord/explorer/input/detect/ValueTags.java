@@ -7,6 +7,7 @@ import dev.wirecord.io.ByteReader;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.logical.NamedValues;
+import dev.wirecord.logical.TypeIds;
 import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -29,7 +30,9 @@ public final class ValueTags {
         List<String> lines = new ArrayList<>();
         if (fields.isPresent()) {
             lines.add("The bytes have the layout of an event by name, with these fields:");
-            fields.get().forEach((tag, size) -> lines.add("  tag " + tag + ", size " + size));
+            fields.get()
+                    .forEach((tag, size) ->
+                            lines.add("  tag " + tag + ", size " + size + (tag == TypeIds.TAG ? " (type id)" : "")));
         }
         return lines;
     }
@@ -40,12 +43,13 @@ public final class ValueTags {
                 : Optional.empty();
     }
 
-    /** Returns a warning if an inferred data message lacks top-level tags, because any event by name can read any other. */
+    /** Returns a warning if an inferred data message lacks top-level tags, unless the type id confirms that message. */
     public static Optional<String> warning(@Nullable MessageTree tree) {
         if (tree == null
                 || !tree.isSound()
                 || tree.schema() == null
-                || tree.schema().type() != MessageType.DATA) {
+                || tree.schema().type() != MessageType.DATA
+                || hasTypeId(tree)) {
             return Optional.empty();
         }
         MessageNode body = tree.body().orElseThrow();
@@ -65,6 +69,14 @@ public final class ValueTags {
                 : Optional.of(
                         "The schema " + tree.schema().name() + " was inferred, and has " + known + " of the value's "
                                 + tags.size() + " top-level tags. It may be older than the value, or unrelated.");
+    }
+
+    /** Returns whether a sound value has the type id of its schema. */
+    static boolean hasTypeId(MessageTree tree) {
+        return tree.body()
+                .flatMap(body -> body.child(NodeKind.TAG_SECTION))
+                .flatMap(section -> section.child(NodeKind.PART))
+                .isPresent();
     }
 
     private static void addTags(MessageNode struct, List<MessageNode> tags) {
