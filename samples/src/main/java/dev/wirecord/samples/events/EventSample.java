@@ -22,8 +22,7 @@ public final class EventSample {
 
     private static final String TOPIC = "wirecord-sample-parcels";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Serde<ParcelShipped> SERDE =
-            WirecordSerde.of(ParcelShipped.class).withTypeHeader();
+    private static final Serde<ParcelShipped> SERDE = WirecordSerde.of(ParcelShipped.class);
 
     private EventSample() {}
 
