@@ -72,7 +72,7 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
         if (scale >= digits) {
             out.insert(start, "0." + "0".repeat(scale - digits));
         } else if (scale > 0) {
-            out.insert(out.length - scale, ".");
+            out.insertNearEnd(scale, '.');
         }
         return true;
     }

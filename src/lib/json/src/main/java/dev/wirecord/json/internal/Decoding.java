@@ -35,7 +35,11 @@ final class Decoding {
     /** Skips these bytes if they are next, and returns whether they were. */
     boolean skip(byte[] expected) {
         int start = in.offset();
-        for (int i = 0; i < expected.length; i++) {
+        // Most calls expect one byte or none, for which a loop would take longer than the comparison.
+        if (expected.length == 0 || array[start] != expected[0]) {
+            return expected.length == 0;
+        }
+        for (int i = 1; i < expected.length; i++) {
             if (array[start + i] != expected[i]) {
                 return false;
             }

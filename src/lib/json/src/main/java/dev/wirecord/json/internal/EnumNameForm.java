@@ -41,8 +41,10 @@ final class EnumNameForm extends CheckedStringForm {
     void decode(Decoding bytes) {
         int offset = bytes.in.offset();
         String name = string.get(bytes.in);
-        if (bytes.isCanonical && hasFallback) {
-            bytes.appendQuoted(lookup.contains(name) ? name : "");
+        if (lookup.contains(name)) {
+            JsonStrings.append(bytes.out, name);
+        } else if (bytes.isCanonical && hasFallback) {
+            bytes.appendQuoted("");
         } else if (EnumNames.needsEscape(lookup, name)) {
             bytes.in.moveTo(offset);
             int start = bytes.out.length;

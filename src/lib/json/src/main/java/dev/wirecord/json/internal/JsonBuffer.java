@@ -60,6 +60,15 @@ final class JsonBuffer {
         length += text.length();
     }
 
+    /** Inserts a character before the last {@code count} ones, which are too few for {@code arraycopy} to pay off. */
+    void insertNearEnd(int count, char c) {
+        char[] target = reserve(1);
+        for (int i = length; i > length - count; i--) {
+            target[i] = target[i - 1];
+        }
+        target[length++ - count] = c;
+    }
+
     String substring(int from, int to) {
         return new String(chars, from, to - from);
     }

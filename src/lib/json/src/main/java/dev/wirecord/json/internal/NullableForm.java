@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** A string, bytes, array or struct that may be null. */
 final class NullableForm extends Form {
 
-    private final Form inner;
+    final Form inner;
     private final byte[] nullBytes;
     private final byte[] marker;
 
@@ -21,7 +21,9 @@ final class NullableForm extends Form {
     @Override
     boolean tryEncode(Encoding json) throws IOException {
         boolean isNull = json.is(JsonToken.VALUE_NULL);
-        json.out.put(isNull ? nullBytes : marker);
+        for (byte b : isNull ? nullBytes : marker) {
+            json.out.putInteger(1, b);
+        }
         return isNull || inner.tryEncode(json);
     }
 
@@ -35,7 +37,7 @@ final class NullableForm extends Form {
     }
 
     /** Reads a null, or else the marker before the value. */
-    private boolean isNull(Decoding bytes) {
+    boolean isNull(Decoding bytes) {
         boolean isNull = bytes.skip(nullBytes);
         if (!isNull && !bytes.skip(marker)) {
             throw bytes.in.malformed("invalid struct marker");

@@ -30,6 +30,9 @@ final class StringForm extends ScalarForm {
             return false;
         }
         JsonParser parser = json.parser;
+        if (!parser.hasTextCharacters()) {
+            return encodeText(parser.getText(), json);
+        }
         char[] text = parser.getTextCharacters();
         int from = parser.getTextOffset();
         encodeChars(text, from, from + parser.getTextLength(), json);

@@ -183,7 +183,27 @@ final class TimeText {
     }
 
     private static String withSeconds(LocalDateTime time) {
-        return time.getSecond() == 0 && time.getNano() == 0 ? time + ":00" : time.toString();
+        int nanos = time.getNano();
+        if (time.getYear() < 0 || time.getYear() > 9999) {
+            return time.getSecond() == 0 && nanos == 0 ? time + ":00" : time.toString();
+        }
+        char[] text = LAYOUT.toCharArray();
+        putNumber(text, 4, time.getYear());
+        putNumber(text, 7, time.getMonthValue());
+        putNumber(text, 10, time.getDayOfMonth());
+        putNumber(text, 13, time.getHour());
+        putNumber(text, 16, time.getMinute());
+        putNumber(text, SECONDS_END, time.getSecond());
+        putNumber(text, text.length, nanos);
+        int omitted = nanos == 0 ? 10 : nanos % NANOS_PER_MILLI == 0 ? 6 : nanos % 1000 == 0 ? 3 : 0;
+        return new String(text, 0, text.length - omitted);
+    }
+
+    /** Replaces the zeros before {@code end} with the digits of a number. */
+    private static void putNumber(char[] text, int end, int number) {
+        for (int rest = number, at = end - 1; rest > 0; rest /= 10, at--) {
+            text[at] = (char) ('0' + rest % 10);
+        }
     }
 
     /** Parses a date and time with an offset and an optional zone, which must agree. */
