@@ -41,20 +41,22 @@ final class MessageFormat extends Format {
 
     @Override
     String printContent(byte[] bytes) {
-        String json;
+        BodyDecoder.Text text;
         try {
-            json = decoder.decodeWithVersion(bytes);
+            text = decoder.decodeWithVersion(bytes);
         } catch (RuntimeException e) {
             return "{" + failure(e.getMessage(), bytes) + "}";
         }
         try {
             // The decoder also prints values that codecs and the reader reject, such as an unknown enum code.
-            encoder.encodeCopy(JsonSource.of(json), ByteBuffer.wrap(bytes).getShort());
+            if (text.needsValidation()) {
+            encoder.encodeCopy(JsonSource.of(text.json()), ByteBuffer.wrap(bytes).getShort());
+            }
         } catch (RuntimeException e) {
             return "{" + failure(e.getMessage(), bytes) + ","
                     + member(ConsoleLines.DECODED, decoder.decodeStored(bytes)) + "}";
         }
-        return json;
+        return text.json();
     }
 
     private static String failure(@Nullable String reason, byte[] bytes) {

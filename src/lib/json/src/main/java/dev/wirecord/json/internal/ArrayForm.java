@@ -76,6 +76,7 @@ final class ArrayForm extends Form {
     @Override
     void decode(Decoding bytes) {
         int count = readLength(bytes.in);
+        bytes.needsValidation |= count > 1 && (order != null || minElementSize == 0);
         JsonBuffer out = bytes.out.append('[');
         for (int i = 0; i < count; i++) {
             if (i > 0) {

@@ -14,6 +14,7 @@ abstract class CheckedStringForm extends ScalarForm {
 
     @Override
     void decode(Decoding bytes) {
+bytes.needsValidation = true;
         string.decode(bytes);
     }
 

@@ -91,6 +91,7 @@ abstract class CompositeForm<V> extends Form {
             }
             bytes.in.moveTo(offset);
         }
+bytes.needsValidation = true;
         struct.decode(bytes);
     }
 

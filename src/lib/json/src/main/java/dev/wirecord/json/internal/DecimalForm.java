@@ -66,6 +66,7 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
         if (value == 0 || length != bitLength / Byte.SIZE + 1 || !struct.readEmptyTags(in)) {
             return false;
         }
+        bytes.needsValidation |= isInteger && scale != 0;
         JsonBuffer out = value < 0 ? bytes.out.append('-') : bytes.out;
         int start = out.length;
         int digits = out.append(Math.abs(value)).length - start;

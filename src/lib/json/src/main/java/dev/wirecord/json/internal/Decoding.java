@@ -18,6 +18,12 @@ final class Decoding {
     /** Whether there was an unknown tagged field. */
     boolean hasUnknownTags;
 
+    /**
+     * Whether a form has printed an unusual value, such as an enum code without a name, or a value whose content it does not
+     * examine, such as a URI. Only the encoder decides whether those are valid. It accepts all other readable output.
+     */
+    boolean needsValidation;
+
     /** Whether the text omits unknown tagged fields. The result is only for comparisons. */
     boolean dropsUnknownTags;
 

@@ -43,7 +43,10 @@ final class EnumNameForm extends CheckedStringForm {
         String name = string.get(bytes.in);
         if (lookup.contains(name)) {
             JsonStrings.append(bytes.out, name);
-        } else if (bytes.isCanonical && hasFallback) {
+            return;
+        }
+        bytes.needsValidation = true;
+        if (bytes.isCanonical && hasFallback) {
             bytes.appendQuoted("");
         } else if (EnumNames.needsEscape(lookup, name)) {
             bytes.in.moveTo(offset);

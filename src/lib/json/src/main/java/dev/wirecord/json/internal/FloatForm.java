@@ -71,6 +71,7 @@ final class FloatForm extends ScalarForm {
                 return;
             }
         }
+        bytes.needsValidation |= isFloat32;
         bytes.out.append(Double.toString(value));
     }
 

@@ -32,7 +32,7 @@ final class UriForm extends CheckedStringForm {
         if (bytes.isCanonical) {
             JsonStrings.append(bytes.out, canonical(URI.create(string.get(bytes.in))));
         } else {
-            string.decode(bytes);
+            super.decode(bytes);
         }
     }
 
