@@ -48,7 +48,7 @@ final class BytesForm extends ScalarForm {
         return encodeBytes(parse(text), json.out);
     }
 
-    private boolean encodeBytes(byte @Nullable [] bytes, BodyBuffer out) {
+    boolean encodeBytes(byte @Nullable [] bytes, BodyBuffer out) {
         if (bytes == null) {
             return false;
         }

@@ -41,7 +41,7 @@ abstract class CompositeForm<V> extends Form {
         try {
             V value = json.is(JsonToken.START_OBJECT) ? null : parse(json.parser);
             if (value != null) {
-                put(toParts(value), json.out);
+                putValue(value, json.out);
                 struct.putEmptyTags(json.out);
                 return true;
             }
@@ -54,6 +54,11 @@ abstract class CompositeForm<V> extends Form {
         } catch (IllegalArgumentException | DateTimeException e) {
             throw Mismatch.invalid(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Writes the parts of a value, and throws as {@link #toParts} does. */
+    void putValue(V value, BodyBuffer out) {
+        put(toParts(value), out);
     }
 
     private void normalize(int start, BodyBuffer out) {

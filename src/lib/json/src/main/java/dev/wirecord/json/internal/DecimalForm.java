@@ -42,6 +42,16 @@ final class DecimalForm extends CompositeForm<BigDecimal> {
     }
 
     @Override
+    void putValue(BigDecimal value, BodyBuffer out) {
+        if (isInteger) {
+            super.putValue(value, out);
+        } else {
+            out.putInteger(Integer.BYTES, value.scale());
+            unscaled.encodeBytes(Conversions.toUnscaled(value), out);
+        }
+    }
+
+    @Override
     void decode(Decoding bytes) {
         int offset = bytes.in.offset();
         if (!bytes.isReadable || !decodeSmall(bytes)) {
