@@ -50,7 +50,8 @@ final class MessageFormat extends Format {
         try {
             // The decoder also prints values that codecs and the reader reject, such as an unknown enum code.
             if (text.needsValidation()) {
-            encoder.encodeCopy(JsonSource.of(text.json()), ByteBuffer.wrap(bytes).getShort());
+                encoder.encodeCopy(
+                        JsonSource.of(text.json()), ByteBuffer.wrap(bytes).getShort());
             }
         } catch (RuntimeException e) {
             return "{" + failure(e.getMessage(), bytes) + ","

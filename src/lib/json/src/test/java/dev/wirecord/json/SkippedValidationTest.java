@@ -1,21 +1,21 @@
 package dev.wirecord.json;
 
-import dev.wirecord.annotation.KafkaCode;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.json.internal.BodyDecoder;
 import dev.wirecord.json.internal.BodyEncoder;
 import dev.wirecord.json.internal.JsonSource;
 import dev.wirecord.json.internal.JsonStyle;
+import dev.wirecord.json.internal.JsonTexts;
 import dev.wirecord.json.internal.MessageForms;
 import dev.wirecord.json.internal.MissingFields;
 import dev.wirecord.schema.MessageSchema;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.wirecord.json.internal.JsonTexts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

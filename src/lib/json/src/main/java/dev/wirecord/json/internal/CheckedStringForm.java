@@ -14,7 +14,7 @@ abstract class CheckedStringForm extends ScalarForm {
 
     @Override
     void decode(Decoding bytes) {
-bytes.needsValidation = true;
+        bytes.needsValidation = true;
         string.decode(bytes);
     }
 

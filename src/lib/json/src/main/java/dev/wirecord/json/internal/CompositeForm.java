@@ -96,7 +96,7 @@ abstract class CompositeForm<V> extends Form {
             }
             bytes.in.moveTo(offset);
         }
-bytes.needsValidation = true;
+        bytes.needsValidation = true;
         struct.decode(bytes);
     }
 

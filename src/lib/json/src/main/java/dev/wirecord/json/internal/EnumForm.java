@@ -98,12 +98,12 @@ final class EnumForm extends IntegerForm {
         } else if (!bytes.enumNames) {
             bytes.out.append(value);
         } else if (enumeration.isBits()) {
-bytes.needsValidation = true;
+            bytes.needsValidation = true;
             appendBits(value, bytes);
         } else {
             String name = enumeration.names().get((int) value);
             if (name == null) {
-bytes.needsValidation = true;
+                bytes.needsValidation = true;
                 bytes.out.append(value);
             } else {
                 bytes.appendQuoted(name);

@@ -57,7 +57,7 @@ final class TimeForm extends IntegerForm {
         if (bytes.isReadable && format.range().test(value)) {
             bytes.appendQuoted(format.formatter().apply(value));
         } else {
-bytes.needsValidation = true;
+            bytes.needsValidation = true;
             bytes.out.append(value);
         }
     }
