@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private String groupId = "";
@@ -63,5 +63,5 @@ public final class DescribeQuotaRequestBuilder {
         return new DescribeQuotaRequest(groupId, timeoutMs, zone);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xb2ab4b32c6f79af6L;
+    static final long WIRECORD_SOURCE_HASH = 0xf4e93a0913402ea7L;
 }

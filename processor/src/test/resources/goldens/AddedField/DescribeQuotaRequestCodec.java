@@ -25,7 +25,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {
     /**
@@ -146,5 +146,5 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 "Asks for the quota of a group.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xa7be1d644bc3dbd7L;
+    static final long WIRECORD_SOURCE_HASH = 0x9a64b382dfb6fe92L;
 }

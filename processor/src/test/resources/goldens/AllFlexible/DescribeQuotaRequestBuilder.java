@@ -9,7 +9,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private String groupId = "";
@@ -54,5 +54,5 @@ public final class DescribeQuotaRequestBuilder {
         return new DescribeQuotaRequest(groupId, clients);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xa711e63f54bd4891L;
+    static final long WIRECORD_SOURCE_HASH = 0x145411ab6bd12e0aL;
 }

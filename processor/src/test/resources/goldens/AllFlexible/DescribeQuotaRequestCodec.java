@@ -30,7 +30,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {
     /**
@@ -143,5 +143,5 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 "Asks for the quota of a group.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x35f45ebbdccbc2f1L;
+    static final long WIRECORD_SOURCE_HASH = 0xa950ddf6929ceb5fL;
 }

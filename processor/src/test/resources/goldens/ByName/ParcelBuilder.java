@@ -9,7 +9,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link Parcel}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class ParcelBuilder {
     private Long orderId = null;
@@ -67,5 +67,5 @@ public final class ParcelBuilder {
         return new Parcel(orderId, carrier, stops, unknown);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x539980b1c23cf4b4L;
+    static final long WIRECORD_SOURCE_HASH = 0xbb2aaf5e445270e6L;
 }

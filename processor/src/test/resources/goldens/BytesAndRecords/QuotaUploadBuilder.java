@@ -10,7 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link QuotaUpload}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaUploadBuilder {
     private byte[] token = new byte[0];
@@ -110,5 +110,5 @@ public final class QuotaUploadBuilder {
         return new QuotaUpload(token, metadata, signature, chunks, digests, batches, raw);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xa2ef8e3724368a5bL;
+    static final long WIRECORD_SOURCE_HASH = 0x26eb835a475236c8L;
 }

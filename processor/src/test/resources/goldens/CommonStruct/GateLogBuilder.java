@@ -10,7 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link GateLog}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class GateLogBuilder {
     /**
@@ -80,5 +80,5 @@ public final class GateLogBuilder {
         }
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x083fe85fa1bff13fL;
+    static final long WIRECORD_SOURCE_HASH = 0x78e6ccadcdf71966L;
 }

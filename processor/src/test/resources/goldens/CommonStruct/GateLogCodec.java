@@ -34,7 +34,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class GateLogCodec extends MessageCodec<GateLog> {
     /**
@@ -276,5 +276,5 @@ public final class GateLogCodec extends MessageCodec<GateLog> {
                         + "[wirecord: draft=none]");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x2087d24a88d0fc4aL;
+    static final long WIRECORD_SOURCE_HASH = 0xe5aaa8435d79af14L;
 }

@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link GateLog.Car}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class GateLog_CarBuilder {
     private String plate = "";
@@ -41,5 +41,5 @@ public final class GateLog_CarBuilder {
         return new GateLog.Car(plate);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xc78faf7c94b82d11L;
+    static final long WIRECORD_SOURCE_HASH = 0x94773e0dcb2458daL;
 }

@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link GateLog.Gate}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class GateLog_GateBuilder {
     private String street = "";
@@ -53,5 +53,5 @@ public final class GateLog_GateBuilder {
         return new GateLog.Gate(street, cars);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x9af286900afe30f7L;
+    static final long WIRECORD_SOURCE_HASH = 0x1146fd1bb5e54f65L;
 }

@@ -13,7 +13,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link QuotaSettings}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaSettingsBuilder {
     private boolean enabled = true;
@@ -221,5 +221,5 @@ public final class QuotaSettingsBuilder {
         }
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xf8acff3fba29c912L;
+    static final long WIRECORD_SOURCE_HASH = 0x0d3c3e071fa378fdL;
 }

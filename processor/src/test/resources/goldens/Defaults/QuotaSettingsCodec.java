@@ -49,7 +49,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
     /**
@@ -406,5 +406,5 @@ public final class QuotaSettingsCodec extends MessageCodec<QuotaSettings> {
                         + "[wirecord: draft=none]");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x77ef0999719c34e9L;
+    static final long WIRECORD_SOURCE_HASH = 0x8611ea42d98ed2d3L;
 }

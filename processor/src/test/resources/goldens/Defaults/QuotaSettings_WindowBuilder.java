@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link QuotaSettings.Window}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaSettings_WindowBuilder {
     private int samples = 11;
@@ -52,5 +52,5 @@ public final class QuotaSettings_WindowBuilder {
         return new QuotaSettings.Window(samples, sampleMs);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x69cafc80d83de2b2L;
+    static final long WIRECORD_SOURCE_HASH = 0x35ad5e6b765561c9L;
 }

@@ -10,7 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link SessionKey}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class SessionKeyBuilder {
     private UUID user = Uuids.ZERO;
@@ -66,5 +66,5 @@ public final class SessionKeyBuilder {
         return new SessionKey(user, start, mobile);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x180671f7938c22b3L;
+    static final long WIRECORD_SOURCE_HASH = 0x47150d6af32038afL;
 }

@@ -28,7 +28,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class SessionKeyCodec extends MessageCodec<SessionKey> {
     /**
@@ -147,5 +147,5 @@ public final class SessionKeyCodec extends MessageCodec<SessionKey> {
                         + "[wirecord: draft=none]");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x6196106f05145e10L;
+    static final long WIRECORD_SOURCE_HASH = 0xc5e1791dbd0bd560L;
 }

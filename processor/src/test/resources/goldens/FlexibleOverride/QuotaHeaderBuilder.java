@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link QuotaHeader}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaHeaderBuilder {
     private int correlationId = 0;
@@ -63,5 +63,5 @@ public final class QuotaHeaderBuilder {
         return new QuotaHeader(correlationId, clientId, token);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x679d0d97cad9e2b7L;
+    static final long WIRECORD_SOURCE_HASH = 0x854522e89e9eafd4L;
 }

@@ -25,7 +25,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaHeaderCodec extends MessageCodec<QuotaHeader> {
     /**
@@ -145,5 +145,5 @@ public final class QuotaHeaderCodec extends MessageCodec<QuotaHeader> {
                 "A header as the one of requests, which must be readable before its version is known.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xb058f2513ddbce8aL;
+    static final long WIRECORD_SOURCE_HASH = 0x45328de9e7044a04L;
 }

@@ -15,7 +15,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link Order}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class OrderBuilder {
     /**
@@ -126,5 +126,5 @@ public final class OrderBuilder {
         }
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xc9a9de758d9715dcL;
+    static final long WIRECORD_SOURCE_HASH = 0x0a2862923dcbec10L;
 }

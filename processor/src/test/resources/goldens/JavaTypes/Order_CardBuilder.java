@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link Order.Card}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class Order_CardBuilder {
     private String number = "";
@@ -38,5 +38,5 @@ public final class Order_CardBuilder {
         return new Order.Card(number);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x3ae037791cc6fb74L;
+    static final long WIRECORD_SOURCE_HASH = 0x6a3bd93d5a4d69bdL;
 }

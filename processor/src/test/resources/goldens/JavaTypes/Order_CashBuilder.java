@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link Order.Cash}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class Order_CashBuilder {
     /**
@@ -30,5 +30,5 @@ public final class Order_CashBuilder {
         return new Order.Cash();
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x437a76ce35f42a57L;
+    static final long WIRECORD_SOURCE_HASH = 0xa86389849411992bL;
 }

@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link AlterQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class AlterQuotaRequestBuilder {
     private List<AlterQuotaRequest.Entry> entries = List.of();
@@ -49,5 +49,5 @@ public final class AlterQuotaRequestBuilder {
         return new AlterQuotaRequest(entries);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xcee15c8b389d68deL;
+    static final long WIRECORD_SOURCE_HASH = 0x2c4871a49b1add1fL;
 }

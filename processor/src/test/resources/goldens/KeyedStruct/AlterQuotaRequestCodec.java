@@ -29,7 +29,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest> {
     /**
@@ -188,5 +188,5 @@ public final class AlterQuotaRequestCodec extends MessageCodec<AlterQuotaRequest
                 "Sets quotas.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x81c780f3b85c4e49L;
+    static final long WIRECORD_SOURCE_HASH = 0x7c8034ed7e75cb73L;
 }

@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link AlterQuotaRequest.Entry}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class AlterQuotaRequest_EntryBuilder {
     private String groupId = "";
@@ -63,5 +63,5 @@ public final class AlterQuotaRequest_EntryBuilder {
         return new AlterQuotaRequest.Entry(groupId, brokerId, limit);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x10f8bb977a128b66L;
+    static final long WIRECORD_SOURCE_HASH = 0x3cf7c704bbec2e3fL;
 }

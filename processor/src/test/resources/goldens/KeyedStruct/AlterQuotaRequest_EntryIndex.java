@@ -11,7 +11,7 @@ import javax.annotation.processing.Generated;
  * Finds the elements of a list of {@link AlterQuotaRequest.Entry} by groupId and brokerId. The index is built at the first look-up.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class AlterQuotaRequest_EntryIndex extends ListIndex<AlterQuotaRequest_EntryIndex.Key, AlterQuotaRequest.Entry> implements Serializable {
     private static final long serialVersionUID = 1L;
@@ -69,5 +69,5 @@ public final class AlterQuotaRequest_EntryIndex extends ListIndex<AlterQuotaRequ
         }
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x8af35b41601965bcL;
+    static final long WIRECORD_SOURCE_HASH = 0x6e338072597a331aL;
 }

@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseBuilder {
     private int throttleTimeMs = 0;
@@ -75,5 +75,5 @@ public final class DescribeQuotaResponseBuilder {
         return new DescribeQuotaResponse(throttleTimeMs, topics);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xc289c64c96f54913L;
+    static final long WIRECORD_SOURCE_HASH = 0x0d7b832dccc0b98cL;
 }

@@ -42,7 +42,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuotaResponse> {
     /**
@@ -386,5 +386,5 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
                 "The quotas of topics.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xde224978a8ce5b97L;
+    static final long WIRECORD_SOURCE_HASH = 0x17c5130518c16b23L;
 }

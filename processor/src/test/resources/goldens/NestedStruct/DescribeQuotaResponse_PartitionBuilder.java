@@ -10,7 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse.Partition}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponse_PartitionBuilder {
     private int index = 0;
@@ -79,5 +79,5 @@ public final class DescribeQuotaResponse_PartitionBuilder {
         }
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xe6c9d6f43e7de017L;
+    static final long WIRECORD_SOURCE_HASH = 0xf0fac045dc5233fcL;
 }

@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse.Range}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponse_RangeBuilder {
     private long first = 0L;
@@ -52,5 +52,5 @@ public final class DescribeQuotaResponse_RangeBuilder {
         return new DescribeQuotaResponse.Range(first, last);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xeee55f958d735089L;
+    static final long WIRECORD_SOURCE_HASH = 0xff8c8a8471004918L;
 }

@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse.Topic}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponse_TopicBuilder {
     private String name = "";
@@ -54,5 +54,5 @@ public final class DescribeQuotaResponse_TopicBuilder {
         return new DescribeQuotaResponse.Topic(name, partitions);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x2d91ed39e4ad7042L;
+    static final long WIRECORD_SOURCE_HASH = 0x760a012760f7dd23L;
 }

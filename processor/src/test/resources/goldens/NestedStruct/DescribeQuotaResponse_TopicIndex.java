@@ -11,7 +11,7 @@ import javax.annotation.processing.Generated;
  * Finds the elements of a list of {@link DescribeQuotaResponse.Topic} by name. The index is built at the first look-up.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponse_TopicIndex extends ListIndex<String, DescribeQuotaResponse.Topic> implements Serializable {
     private static final long serialVersionUID = 1L;
@@ -54,5 +54,5 @@ public final class DescribeQuotaResponse_TopicIndex extends ListIndex<String, De
         return all(name);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x80d18e8c21db4e82L;
+    static final long WIRECORD_SOURCE_HASH = 0x95a382d330896ff7L;
 }

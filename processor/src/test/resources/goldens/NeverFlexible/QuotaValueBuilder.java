@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link QuotaValue}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaValueBuilder {
     private double limit = 0.0;
@@ -52,5 +52,5 @@ public final class QuotaValueBuilder {
         return new QuotaValue(limit, reason);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xe4ad0b617d67192fL;
+    static final long WIRECORD_SOURCE_HASH = 0x0be5975d71ca25e5L;
 }

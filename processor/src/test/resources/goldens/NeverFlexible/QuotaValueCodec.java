@@ -23,7 +23,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaValueCodec extends MessageCodec<QuotaValue> {
     /**
@@ -89,5 +89,5 @@ public final class QuotaValueCodec extends MessageCodec<QuotaValue> {
                 "A quota as it is kept in a topic.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x9a140242769d88f1L;
+    static final long WIRECORD_SOURCE_HASH = 0x4377c1b70704156dL;
 }

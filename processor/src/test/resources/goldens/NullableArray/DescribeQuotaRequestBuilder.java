@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private List<String> topics = List.of();
@@ -71,5 +71,5 @@ public final class DescribeQuotaRequestBuilder {
         return new DescribeQuotaRequest(topics, partitions, owners);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x3821eb134e7fd307L;
+    static final long WIRECORD_SOURCE_HASH = 0xc4197229325184f8L;
 }

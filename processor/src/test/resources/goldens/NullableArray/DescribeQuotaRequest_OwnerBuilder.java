@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest.Owner}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequest_OwnerBuilder {
     private String name = "";
@@ -41,5 +41,5 @@ public final class DescribeQuotaRequest_OwnerBuilder {
         return new DescribeQuotaRequest.Owner(name);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x8e12041f611d2f42L;
+    static final long WIRECORD_SOURCE_HASH = 0x15c65bc54d98db49L;
 }

@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private String groupId = "";
@@ -52,5 +52,5 @@ public final class DescribeQuotaRequestBuilder {
         return new DescribeQuotaRequest(groupId, zone);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x496a25169eded849L;
+    static final long WIRECORD_SOURCE_HASH = 0x0960a99f9befbfc0L;
 }

@@ -24,7 +24,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {
     /**
@@ -155,5 +155,5 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 "Asks for the quota of a group.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x3cd55fbdc5a5d9c6L;
+    static final long WIRECORD_SOURCE_HASH = 0x3e33359b3bee9053L;
 }

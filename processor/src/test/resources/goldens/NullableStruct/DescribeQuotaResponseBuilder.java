@@ -10,7 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseBuilder {
     /**
@@ -92,5 +92,5 @@ public final class DescribeQuotaResponseBuilder {
         }
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xb9a180d38369bd74L;
+    static final long WIRECORD_SOURCE_HASH = 0x21b571fc896159ccL;
 }

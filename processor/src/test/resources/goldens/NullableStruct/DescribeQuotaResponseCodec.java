@@ -30,7 +30,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuotaResponse> {
     /**
@@ -234,5 +234,5 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
                 "The quota of a group.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x252c49fed5d57d96L;
+    static final long WIRECORD_SOURCE_HASH = 0xf5fca143c0984c2aL;
 }

@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse.Quota}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponse_QuotaBuilder {
     private long bytes = -1L;
@@ -41,5 +41,5 @@ public final class DescribeQuotaResponse_QuotaBuilder {
         return new DescribeQuotaResponse.Quota(bytes);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xcd64161b69c21b10L;
+    static final long WIRECORD_SOURCE_HASH = 0xb4a54ad9b2f6f076L;
 }

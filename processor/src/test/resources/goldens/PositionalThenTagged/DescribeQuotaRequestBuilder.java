@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private String groupId = "";
@@ -64,5 +64,5 @@ public final class DescribeQuotaRequestBuilder {
         return new DescribeQuotaRequest(groupId, rackId, hosts);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xc93c0cda8fa04503L;
+    static final long WIRECORD_SOURCE_HASH = 0xbf4eacabb758a5ecL;
 }

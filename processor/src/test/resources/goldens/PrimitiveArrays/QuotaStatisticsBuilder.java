@@ -9,7 +9,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link QuotaStatistics}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaStatisticsBuilder {
     private boolean[] flags = new boolean[0];
@@ -132,5 +132,5 @@ public final class QuotaStatisticsBuilder {
                 ids);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xecfdff56eafdcc04L;
+    static final long WIRECORD_SOURCE_HASH = 0x4eadea89457855b7L;
 }

@@ -35,7 +35,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
     /**
@@ -298,5 +298,5 @@ public final class QuotaStatisticsCodec extends MessageCodec<QuotaStatistics> {
                         + "[wirecord: draft=none]");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xec3a0de7247c5758L;
+    static final long WIRECORD_SOURCE_HASH = 0x6c0d6c4a092f3216L;
 }

@@ -11,7 +11,7 @@ import javax.annotation.processing.Generated;
 /**
  * The codecs of this compilation, one line each. Looking one up loads that codec alone.
  */
-@Generated("dev.wirecord.processor.ProviderProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaMessages_FirstRequestCodecProvider implements CodecProvider {
     private static final List<CodecEntry> ENTRIES = CodecEntries.of("org.example.provider.",
@@ -40,5 +40,5 @@ public final class QuotaMessages_FirstRequestCodecProvider implements CodecProvi
         };
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x039998c9f99f96f4L;
+    static final long WIRECORD_SOURCE_HASH = 0x5b45265aaafd1fd5L;
 }

@@ -9,7 +9,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private int replicaId = -1;
@@ -76,5 +76,5 @@ public final class DescribeQuotaRequestBuilder {
         return new DescribeQuotaRequest(replicaId, groupId, session, limit);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x533c1c65708dd11dL;
+    static final long WIRECORD_SOURCE_HASH = 0x2c4d2f6163eca49fL;
 }

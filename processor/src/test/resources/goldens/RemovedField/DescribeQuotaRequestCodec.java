@@ -28,7 +28,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {
     /**
@@ -148,5 +148,5 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                 "Asks for the quota of a group.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x2f859373895de83cL;
+    static final long WIRECORD_SOURCE_HASH = 0xfdea8e66658c212cL;
 }

@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link Broker}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class BrokerBuilder {
     private int id = 0;
@@ -52,5 +52,5 @@ public final class BrokerBuilder {
         return new Broker(id, rack);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x16196ea4380f210dL;
+    static final long WIRECORD_SOURCE_HASH = 0x8de16c0cd37b8854L;
 }

@@ -10,7 +10,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link MoveRequest}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class MoveRequestBuilder {
     /**
@@ -88,5 +88,5 @@ public final class MoveRequestBuilder {
         }
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x7a2d0aab939519c5L;
+    static final long WIRECORD_SOURCE_HASH = 0x70c0eee897d8d30eL;
 }

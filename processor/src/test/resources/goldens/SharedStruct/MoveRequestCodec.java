@@ -33,7 +33,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
     /**
@@ -298,5 +298,5 @@ public final class MoveRequestCodec extends MessageCodec<MoveRequest> {
                 "Moves partitions.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x43732b2cdda1c6aeL;
+    static final long WIRECORD_SOURCE_HASH = 0x4e3e074a5ba82c45L;
 }

@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseBuilder {
     private List<DescribeQuotaResponse.Quota> quotas = List.of();
@@ -49,5 +49,5 @@ public final class DescribeQuotaResponseBuilder {
         return new DescribeQuotaResponse(quotas);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x1bd3a485b2422711L;
+    static final long WIRECORD_SOURCE_HASH = 0xd8a850e84163717bL;
 }

@@ -30,7 +30,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuotaResponse> {
     /**
@@ -160,5 +160,5 @@ public final class DescribeQuotaResponseCodec extends MessageCodec<DescribeQuota
                 "Quotas of many clients, each a run of numbers up to its tag section.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x1f70e3020a6c62f5L;
+    static final long WIRECORD_SOURCE_HASH = 0x744360d2f0046f71L;
 }

@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse.Quota}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponse_QuotaBuilder {
     private int client = 0;
@@ -75,5 +75,5 @@ public final class DescribeQuotaResponse_QuotaBuilder {
         return new DescribeQuotaResponse.Quota(client, limit, used, taggedFields);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x9e40f92c1f4322beL;
+    static final long WIRECORD_SOURCE_HASH = 0xf7c4a0db07a997d9L;
 }

@@ -12,7 +12,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponseBuilder {
     private short errorCode = (short) 0;
@@ -165,5 +165,5 @@ public final class DescribeQuotaResponseBuilder {
         }
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xb8630aaa7fbde01eL;
+    static final long WIRECORD_SOURCE_HASH = 0x3cd7b1af77ba8f1eL;
 }

@@ -7,7 +7,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaResponse.Broker}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaResponse_BrokerBuilder {
     private int id = -1;
@@ -52,5 +52,5 @@ public final class DescribeQuotaResponse_BrokerBuilder {
         return new DescribeQuotaResponse.Broker(id, rack);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xfd12fbeca6047237L;
+    static final long WIRECORD_SOURCE_HASH = 0xf04a9043fc850684L;
 }

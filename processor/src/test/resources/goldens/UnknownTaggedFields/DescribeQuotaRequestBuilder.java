@@ -9,7 +9,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestBuilder {
     private List<DescribeQuotaRequest.Entry> entries = List.of();
@@ -72,5 +72,5 @@ public final class DescribeQuotaRequestBuilder {
         return new DescribeQuotaRequest(entries, unknown, deadline);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xb1767d632e64b85fL;
+    static final long WIRECORD_SOURCE_HASH = 0xc97605631ef8c02aL;
 }

@@ -31,7 +31,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaRequest> {
     /**
@@ -251,5 +251,5 @@ public final class DescribeQuotaRequestCodec extends MessageCodec<DescribeQuotaR
                         + "[wirecord: draft=1]");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x1f59698de00901f7L;
+    static final long WIRECORD_SOURCE_HASH = 0x44082fab6b78b000L;
 }

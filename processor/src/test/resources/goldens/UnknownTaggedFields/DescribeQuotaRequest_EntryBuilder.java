@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link DescribeQuotaRequest.Entry}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class DescribeQuotaRequest_EntryBuilder {
     private String groupId = "";
@@ -53,5 +53,5 @@ public final class DescribeQuotaRequest_EntryBuilder {
         return new DescribeQuotaRequest.Entry(groupId, rest);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x3acf8759286d9bfaL;
+    static final long WIRECORD_SOURCE_HASH = 0x0ce287229589d972L;
 }

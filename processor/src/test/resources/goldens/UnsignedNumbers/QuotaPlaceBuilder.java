@@ -8,7 +8,7 @@ import javax.annotation.processing.Generated;
  * Builds {@link QuotaPlace}. Components that are not set have the defaults of the schema.
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaPlaceBuilder {
     private int port = 9092;
@@ -75,5 +75,5 @@ public final class QuotaPlaceBuilder {
         return new QuotaPlace(port, address, ports, addresses);
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0xb71c55e733ab49dbL;
+    static final long WIRECORD_SOURCE_HASH = 0x884280bffe6912d9L;
 }

@@ -30,7 +30,7 @@ import javax.annotation.processing.Generated;
  * </pre>
  */
 @SuppressWarnings("all")
-@Generated("dev.wirecord.processor.CodecProcessor")
+@Generated("dev.wirecord.processor.WirecordProcessor")
 @WirecordGenerated
 public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
     /**
@@ -204,5 +204,5 @@ public final class QuotaPlaceCodec extends MessageCodec<QuotaPlace> {
                         + "[wirecord: draft=none]");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x41f67222203e9381L;
+    static final long WIRECORD_SOURCE_HASH = 0xc9829f9c41443c68L;
 }

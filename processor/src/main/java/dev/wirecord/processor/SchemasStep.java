@@ -6,7 +6,6 @@ import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.processor.companion.CompanionClasses;
 import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compilation.InternalErrors;
-import dev.wirecord.processor.compilation.Options;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Nullness;
 import dev.wirecord.processor.diagnostic.Reporter;
@@ -28,44 +27,28 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import javax.annotation.processing.AbstractProcessor;
+import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
-import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
 
 /**
- * Writes a record for every schema that a {@code @KafkaSchemas} names; {@link CodecProcessor} takes the records up in the
+ * Writes a record for every schema that a {@code @KafkaSchemas} names; {@link CodecStep} takes the records up in the
  * next round. When one schema of a package is wrong, no record of the package is written.
  */
-public final class SchemasProcessor extends AbstractProcessor {
+final class SchemasStep {
 
+    private final ProcessingEnvironment environment;
     private final Reporter reporter = new Reporter();
     private final CompiledTypes compiled = new CompiledTypes();
     private ClassOutput output;
 
-    /** For javac, which makes the instance itself. */
-    public SchemasProcessor() {}
-
-    @Override
-    public Set<String> getSupportedAnnotationTypes() {
-        return Set.of(KafkaSchemas.class.getName());
+    SchemasStep(ProcessingEnvironment environment) {
+        this.environment = environment;
     }
 
-    @Override
-    public Set<String> getSupportedOptions() {
-        return Set.of(Options.SCHEMAS, Options.RELEASED_SCHEMAS);
-    }
-
-    @Override
-    public SourceVersion getSupportedSourceVersion() {
-        return SourceVersion.latestSupported();
-    }
-
-    @Override
-    public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
+    void process(RoundEnvironment round) {
         compiled.add(round);
         Map<String, MessageDeclaration> apis = new HashMap<>();
         // In the order of their names, whatever that of the compiler is, so that problems are always the same.
@@ -73,32 +56,30 @@ public final class SchemasProcessor extends AbstractProcessor {
         ElementFilter.packagesIn(round.getElementsAnnotatedWith(KafkaSchemas.class)).stream()
                 .sorted(Comparator.comparing(Element::toString))
                 .forEach(element -> InternalErrors.guard(
-                        processingEnv,
+                        environment,
                         reporter,
                         element,
-                        () -> packages.add(new SchemaPackage(element, processingEnv, apis))));
+                        () -> packages.add(new SchemaPackage(element, environment, apis))));
         WholeApis.check(packages, round);
         for (SchemaPackage schemas : packages) {
-            reporter.print(schemas.diagnostics(), processingEnv.getMessager());
+            reporter.print(schemas.diagnostics(), environment.getMessager());
             if (schemas.diagnostics().isClean()) {
-                InternalErrors.guard(processingEnv, reporter, schemas.element(), () -> write(schemas));
+                InternalErrors.guard(environment, reporter, schemas.element(), () -> write(schemas));
             }
         }
-        // Unclaimed, like all annotations: see ClosingProcessor.
-        return false;
     }
 
     private void write(SchemaPackage schemas) {
-        SourceWriter writer = new SourceWriter(processingEnv, SchemasProcessor.class.getName(), reporter);
-        Suppressions suppressions = new Suppressions(processingEnv.getElementUtils());
+        SourceWriter writer = new SourceWriter(environment, WirecordProcessor.class.getName(), reporter);
+        Suppressions suppressions = new Suppressions(environment.getElementUtils());
         List<MessageModel> messages = schemas.models();
-        if (messages.stream().anyMatch(message -> ImportedRecords.crashesJavac(processingEnv, compiled, message))) {
-            reporter.print(MessagePipeline.staleClasses(schemas.element()), processingEnv.getMessager());
+        if (messages.stream().anyMatch(message -> ImportedRecords.crashesJavac(environment, compiled, message))) {
+            reporter.print(MessagePipeline.staleClasses(schemas.element()), environment.getMessager());
             return;
         }
         Map<ClassName, ReleasedMembers> members = schemas.members();
         for (MessageModel message : messages) {
-            ImportedRecords.add(processingEnv, message);
+            ImportedRecords.add(environment, message);
             MessageModel response = response(message.schema(), messages);
             List<StructModel> withBuilder = message.isRetired()
                     ? List.of()
@@ -127,17 +108,17 @@ public final class SchemasProcessor extends AbstractProcessor {
 
     /** Returns whether the name of a record's builder is free, or belongs to a class that ours replaces. */
     private boolean getsBuilder(StructModel struct) {
-        TypeElement existing = processingEnv
+        TypeElement existing = environment
                 .getElementUtils()
                 .getTypeElement(struct.generatedName("Builder").canonicalName());
         if (existing == null) {
             return true;
         }
         if (output == null) {
-            output = new ClassOutput(processingEnv);
+            output = new ClassOutput(environment);
         }
         return CompanionClasses.isReplaced(
-                existing, struct.className().canonicalName(), compiled, output, CodecProcessor.class.getName());
+                existing, struct.className().canonicalName(), compiled, output, WirecordProcessor.class.getName());
     }
 
     /** The message that answers a request, or null where there is none. */

@@ -18,7 +18,6 @@ import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.emit.CodecEmitter;
 import dev.wirecord.processor.incremental.ClassOutput;
-import dev.wirecord.processor.incremental.StaleCodecs;
 import dev.wirecord.processor.incremental.UnfinishedTypes;
 import dev.wirecord.processor.kafka.KafkaCheck;
 import dev.wirecord.processor.model.MessageModel;
@@ -33,11 +32,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.annotation.processing.AbstractProcessor;
+import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
-import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
@@ -51,8 +47,9 @@ import javax.lang.model.util.Elements;
  * <p>A message with a component whose type does not exist waits for the next round, in case another processor writes the
  * type in this one. If none does, the compiler or {@link MissingTypes} reports the missing type.
  */
-public final class CodecProcessor extends AbstractProcessor {
+final class CodecStep {
 
+    private final ProcessingEnvironment environment;
     private final Set<String> inMessages = new HashSet<>();
     private final Subclasses subclasses = new Subclasses();
     private final KafkaCheck kafka = new KafkaCheck();
@@ -65,43 +62,27 @@ public final class CodecProcessor extends AbstractProcessor {
     private MissingMessageCheck missingMessage;
     private boolean wroteCodec;
 
-    /** For javac, which makes the instance itself. */
-    public CodecProcessor() {}
-
-    @Override
-    public Set<String> getSupportedAnnotationTypes() {
-        Set<String> own = Stream.concat(
-                        MessageAnnotations.RECORD_ANNOTATIONS.stream(),
-                        TypeAnnotations.ALL.stream().map(Class::getName))
-                .collect(Collectors.toSet());
-        return isInitialized() ? StaleCodecs.supportedAnnotations(processingEnv, own) : own;
+    CodecStep(ProcessingEnvironment environment) {
+        this.environment = environment;
     }
 
-    @Override
-    public SourceVersion getSupportedSourceVersion() {
-        return SourceVersion.latestSupported();
-    }
-
-    @Override
-    public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
+    void process(RoundEnvironment round) {
         compiled.add(round);
         round.getRootElements().stream()
                 .findFirst()
                 .ifPresentOrElse(
-                        root -> InternalErrors.guard(processingEnv, reporter, root, () -> process(round)),
-                        () -> process(round));
-        // Unclaimed, like all annotations: see ClosingProcessor.
-        return false;
+                        root -> InternalErrors.guard(environment, reporter, root, () -> processRound(round)),
+                        () -> processRound(round));
     }
 
-    private void process(RoundEnvironment round) {
+    private void processRound(RoundEnvironment round) {
         if (backlog == null) {
             start(round);
         }
         checkSources(round);
         wroteCodec = false;
         for (TypeElement type : inBuilderOrder(typesToProcess(round))) {
-            InternalErrors.guard(processingEnv, reporter, type, () -> {
+            InternalErrors.guard(environment, reporter, type, () -> {
                 if (MessageAnnotations.isMessage(type)) {
                     processMessage(type, round);
                 } else {
@@ -113,19 +94,19 @@ public final class CodecProcessor extends AbstractProcessor {
     }
 
     private void start(RoundEnvironment round) {
-        output = new ClassOutput(processingEnv);
-        unfinished = new UnfinishedTypes(processingEnv, compiled, output);
+        output = new ClassOutput(environment);
+        unfinished = new UnfinishedTypes(environment, compiled, output);
         CompanionWriter companions = new CompanionWriter(
-                processingEnv,
+                environment,
                 compiled,
                 output,
                 unfinished,
                 reporter,
-                CodecProcessor.class.getName(),
-                () -> MessagePipeline.findStale(processingEnv, compiled, output));
-        missingTypes = new MissingTypes(processingEnv, compiled, reporter);
-        missingMessage = new MissingMessageCheck(processingEnv, compiled, output, reporter);
-        backlog = new Backlog(processingEnv, companions);
+                WirecordProcessor.class.getName(),
+                () -> MessagePipeline.findStale(environment, compiled, output));
+        missingTypes = new MissingTypes(environment, compiled, reporter);
+        missingMessage = new MissingMessageCheck(environment, compiled, output, reporter);
+        backlog = new Backlog(environment, companions);
         backlog.addEarlierCompilations(round, compiled, output, unfinished);
     }
 
@@ -149,7 +130,7 @@ public final class CodecProcessor extends AbstractProcessor {
         reporter.print(
                 kafka.finishRound(
                         struct -> output.isElsewhere(struct.className().canonicalName(), compiled)),
-                processingEnv.getMessager());
+                environment.getMessager());
         // An error ends the rounds early, before other processors have written their types.
         if (round.processingOver() && !round.errorRaised()) {
             missingTypes.finish();
@@ -187,7 +168,7 @@ public final class CodecProcessor extends AbstractProcessor {
                 names.add(type.toString());
             }
         }
-        reporter.print(diagnostics, processingEnv.getMessager());
+        reporter.print(diagnostics, environment.getMessager());
         return names;
     }
 
@@ -198,7 +179,7 @@ public final class CodecProcessor extends AbstractProcessor {
     }
 
     private void processMessage(TypeElement type, RoundEnvironment round) {
-        MessagePipeline pipeline = new MessagePipeline(processingEnv, compiled);
+        MessagePipeline pipeline = new MessagePipeline(environment, compiled);
         MessageModel message = pipeline.run(type).orElse(null);
         if (message != null) {
             subclasses.check(pipeline.declaration(), pipeline.diagnostics());
@@ -233,7 +214,7 @@ public final class CodecProcessor extends AbstractProcessor {
 
     /** A record that no message of this compilation uses may be used by one of another. */
     private void processStruct(TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(processingEnv, compiled);
+        MessagePipeline pipeline = new MessagePipeline(environment, compiled);
         Optional<StructModel> model = pipeline.runStruct(type);
         // In a message it has been checked with that message's versions and adapters.
         if (isOver(pipeline, type, !inMessages.contains(type.toString()))) {
@@ -247,14 +228,14 @@ public final class CodecProcessor extends AbstractProcessor {
             return false;
         }
         if (reportsProblems) {
-            reporter.print(pipeline.diagnostics(), processingEnv.getMessager());
+            reporter.print(pipeline.diagnostics(), environment.getMessager());
         }
         return true;
     }
 
     private void checkTypeAnnotations(RoundEnvironment round) {
-        for (Diagnostics diagnostics : TypeAnnotations.check(elements(), processingEnv.getTypeUtils(), round)) {
-            reporter.print(diagnostics, processingEnv.getMessager());
+        for (Diagnostics diagnostics : TypeAnnotations.check(elements(), environment.getTypeUtils(), round)) {
+            reporter.print(diagnostics, environment.getMessager());
         }
     }
 
@@ -270,14 +251,14 @@ public final class CodecProcessor extends AbstractProcessor {
                         isStatic ? "static" : "transient");
             }
         }
-        reporter.print(diagnostics, processingEnv.getMessager());
+        reporter.print(diagnostics, environment.getMessager());
     }
 
     private SourceWriter writer() {
-        return new SourceWriter(processingEnv, CodecProcessor.class.getName(), reporter);
+        return new SourceWriter(environment, WirecordProcessor.class.getName(), reporter);
     }
 
     private Elements elements() {
-        return processingEnv.getElementUtils();
+        return environment.getElementUtils();
     }
 }

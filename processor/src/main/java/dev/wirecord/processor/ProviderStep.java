@@ -4,15 +4,10 @@ import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compilation.InternalErrors;
 import dev.wirecord.processor.compilation.Options;
 import dev.wirecord.processor.compiler.EclipseWorkspace;
-import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.Reporter;
-import dev.wirecord.processor.incremental.StaleCodecs;
-import java.util.Set;
-import javax.annotation.processing.AbstractProcessor;
+import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
-import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.TypeElement;
 
 /**
  * Writes the provider of a folder of classes, which lists all messages in it, and the service entry by which {@code
@@ -29,57 +24,27 @@ import javax.lang.model.element.TypeElement;
  * <p>Build tools hand both options to the compilation of tests, too. A provider or a lock that belongs to the main sources
  * is left to them.
  */
-public final class ProviderProcessor extends AbstractProcessor {
+final class ProviderStep {
 
+    private final ProcessingEnvironment environment;
     private final CompiledTypes compiled = new CompiledTypes();
     private final Reporter reporter = new Reporter(compiled::hasPartOf);
-    private final boolean isStep;
     private Element root;
     private BatchSession batch;
     private WorkspaceSession workspace;
 
-    /** For the compiler, which makes the instance itself. */
-    public ProviderProcessor() {
-        this(/* isStep= */ false);
+    ProviderStep(ProcessingEnvironment environment) {
+        this.environment = environment;
     }
 
-    /** Creates a processor that never claims annotations if it is a step of {@link WirecordProcessor}. */
-    ProviderProcessor(boolean isStep) {
-        this.isStep = isStep;
-    }
-
-    @Override
-    public Set<String> getSupportedAnnotationTypes() {
-        // When it closes, it claims what it supports, which must not include the annotations of others.
-        if (isClosing()) {
-            return OtherProcessors.SHARED_ANNOTATIONS;
-        }
-        // The provider shows the errors of the other processors there, also those of a package with schemas.
-        return EclipseWorkspace.builds(processingEnv)
-                ? Set.of("*")
-                : StaleCodecs.supportedAnnotations(processingEnv, MessageAnnotations.RECORD_ANNOTATIONS);
-    }
-
-    @Override
-    public Set<String> getSupportedOptions() {
-        return Set.of(Options.PROVIDER, Options.LOCK, Options.LOCK_MODE, Options.LOCK_BASE, Options.EXPORT);
-    }
-
-    @Override
-    public SourceVersion getSupportedSourceVersion() {
-        return SourceVersion.latestSupported();
-    }
-
-    @Override
-    public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
-        if (EclipseWorkspace.builds(processingEnv)) {
-            WorkspaceSession session = workspace == null ? new WorkspaceSession(processingEnv) : workspace;
+    void process(RoundEnvironment round) {
+        if (EclipseWorkspace.builds(environment)) {
+            WorkspaceSession session = workspace == null ? new WorkspaceSession(environment) : workspace;
             workspace = round.processingOver() ? null : session;
             session.process(round);
         } else {
             processGuarded(round);
         }
-        return isClosing() && !OtherProcessors.exist();
     }
 
     /** Reports an unexpected exception at the first message, or else at the first type. */
@@ -91,20 +56,15 @@ public final class ProviderProcessor extends AbstractProcessor {
         if (anchor == null) {
             processRound(round);
         } else {
-            InternalErrors.guard(processingEnv, reporter, anchor, () -> processRound(round));
+            InternalErrors.guard(environment, reporter, anchor, () -> processRound(round));
         }
     }
 
     private void processRound(RoundEnvironment round) {
         compiled.add(round);
         if (batch == null) {
-            batch = new BatchSession(processingEnv, compiled, reporter, root);
+            batch = new BatchSession(environment, compiled, reporter, root);
         }
         batch.process(round);
-    }
-
-    /** Whether users name the processors with {@code -processor}, as they could before there was a ClosingProcessor. */
-    private boolean isClosing() {
-        return !isStep && !OpeningProcessor.hasOpened(processingEnv);
     }
 }
