@@ -41,7 +41,8 @@ final class FailedRead {
             MalformedMessageException malformed = mayBePassed ? in.brokenOff() : (MalformedMessageException) error;
             Optional<Fault> fault = find(malformed, codec, version, in.copy());
             if (fault.isPresent()) {
-                return at(fault.get().error(), malformed)
+                return malformed
+                        .at(fault.get().error())
                         .in(codec.name(), version, fault.get().path());
             }
             if (isPassed) {
@@ -51,10 +52,6 @@ final class FailedRead {
         return error instanceof KafkaCodecException known
                 ? known.in(codec.name(), version)
                 : DecodingContext.addTo(error, codec, version, in.copy(), end);
-    }
-
-    private static MalformedMessageException at(MalformedMessageException first, MalformedMessageException error) {
-        return error.at(first.reason(), first.offset(), first.remaining());
     }
 
     private static Optional<Fault> find(

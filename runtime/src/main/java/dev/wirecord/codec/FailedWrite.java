@@ -34,7 +34,7 @@ final class FailedWrite {
         }
         if (exact instanceof InvalidValueException invalid) {
             String path = path(invalid, invalid.fieldPath(), codec, version, message);
-            return NullValueError.withAdvice(invalid.in(codec.name(), version, path), codec, version);
+            return NullValueError.withAdvice(invalid, codec, version, path);
         }
         if (exact instanceof UnsupportedVersionException absent) {
             return AbsentFieldError.withDefault(absent, codec, version)

@@ -18,13 +18,15 @@ final class NullValueError {
 
     private NullValueError() {}
 
-    /** Returns an error that names the fix, or {@code error} if it is of another kind or has no path. */
-    static RuntimeException withAdvice(InvalidValueException error, MessageCodec<?> codec, int version) {
-        String path = error.fieldPath().orElse(null);
-        if (path == null
-                || !String.valueOf(error.getMessage())
-                        .equals(codec.name() + " v" + version + ": " + path + " is null")) {
-            return error;
+    /** Adds the message, version and path to an error, and the fix if it is about a null whose path is known. */
+    static RuntimeException withAdvice(
+            InvalidValueException error, MessageCodec<?> codec, int version, @Nullable String path) {
+        InvalidValueException located = error.in(codec.name(), version, path);
+        // The error of a nested message is complete, and has the advice for that message's schema.
+        @SuppressWarnings("ReferenceEquality")
+        boolean isOfNestedMessage = located == error;
+        if (path == null || !error.isNullValue() || isOfNestedMessage) {
+            return located;
         }
         KafkaCodecException advised =
                 (KafkaCodecException) InvalidValueException.nullValue(path, advice(codec.schema(), path));

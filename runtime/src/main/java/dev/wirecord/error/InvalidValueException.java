@@ -11,15 +11,17 @@ public final class InvalidValueException extends KafkaCodecException {
     private static final long serialVersionUID = 1L;
 
     private final ValueText text;
+    private final boolean isNullValue;
 
     /** Creates an error without a message name and version, which {@link #in} adds. */
     public InvalidValueException(String reason) {
-        this(new ValueText(null, null, reason, null));
+        this(new ValueText(null, null, reason, null), false);
     }
 
-    private InvalidValueException(ValueText text) {
+    private InvalidValueException(ValueText text, boolean isNullValue) {
         super(text.toString());
         this.text = text;
+        this.isNullValue = isNullValue;
     }
 
     // Declared to return a type of the JDK: the verifier loads the class of everything that a method throws, so
@@ -32,12 +34,12 @@ public final class InvalidValueException extends KafkaCodecException {
 
     /** Creates an error for a null in a field that never allows it, or in the list of such a field. */
     public static RuntimeException nullValue(String field) {
-        return new InvalidValueException(new ValueText(field, field, "is null", null));
+        return new InvalidValueException(new ValueText(field, field, "is null", null), true);
     }
 
     /** Creates the same error as {@link #nullValue(String)}, followed by {@code advice} on how to fix it. */
     public static RuntimeException nullValue(String field, String advice) {
-        return new InvalidValueException(new ValueText(field, field, "is null; " + advice, null));
+        return new InvalidValueException(new ValueText(field, field, "is null; " + advice, null), true);
     }
 
     /**
@@ -46,7 +48,7 @@ public final class InvalidValueException extends KafkaCodecException {
      * @param value what is null, such as {@code a string}
      */
     public static RuntimeException unnamedNull(String value) {
-        return new InvalidValueException(new ValueText(null, value, "is null", null));
+        return new InvalidValueException(new ValueText(null, value, "is null", null), true);
     }
 
     /**
@@ -81,7 +83,7 @@ public final class InvalidValueException extends KafkaCodecException {
     public InvalidValueException in(String messageName, int version, String fieldPath) {
         return text.isComplete()
                 ? this
-                : sameStack(this, new InvalidValueException(text.in(messageName, version, fieldPath)));
+                : sameStack(this, new InvalidValueException(text.in(messageName, version, fieldPath), isNullValue));
     }
 
     /**
@@ -90,5 +92,10 @@ public final class InvalidValueException extends KafkaCodecException {
      */
     public Optional<String> fieldPath() {
         return Optional.ofNullable(text.fieldPath());
+    }
+
+    /** Returns whether the error is about a null in a field or element that never allows one. */
+    public boolean isNullValue() {
+        return isNullValue;
     }
 }

@@ -6,7 +6,20 @@ import java.util.OptionalInt;
 /** Thrown when bytes are not the message they were read as. */
 public final class MalformedMessageException extends KafkaCodecException {
 
+    /** The kinds of fault that callers treat differently. */
+    public enum Kind {
+        /** The bytes end inside a field, or a length or count needs more bytes than are left. */
+        TRUNCATED,
+        /** Bytes follow the last field of the message. */
+        TRAILING_BYTES,
+        /** Any other fault, or one whose kind is not known. */
+        OTHER
+    }
+
     private static final long serialVersionUID = 1L;
+
+    // Null in the serialized forms of 0.1.2190 and earlier.
+    private final Kind kind;
 
     private final String reason;
     private final int offset;
@@ -23,15 +36,21 @@ public final class MalformedMessageException extends KafkaCodecException {
      * @param remaining how many bytes were left there
      */
     public MalformedMessageException(String reason, int offset, int remaining) {
-        this(reason, offset, remaining, null, -1, null);
+        this(Kind.OTHER, reason, offset, remaining);
+    }
+
+    /** Creates the same error as {@link #MalformedMessageException(String, int, int)}, with its kind. */
+    public MalformedMessageException(Kind kind, String reason, int offset, int remaining) {
+        this(kind, reason, offset, remaining, null, -1, null);
     }
 
     private MalformedMessageException(
-            String reason, int offset, int remaining, String messageName, int version, String fieldPath) {
+            Kind kind, String reason, int offset, int remaining, String messageName, int version, String fieldPath) {
         super((messageName == null ? "" : messageName + " v" + version + ", ")
                 + (fieldPath == null ? "" : fieldPath + ", ")
                 + "byte " + offset + ": " + reason + " ("
                 + remaining + (remaining == 1 ? " byte" : " bytes") + " left)");
+        this.kind = kind;
         this.reason = reason;
         this.offset = offset;
         this.remaining = remaining;
@@ -57,7 +76,9 @@ public final class MalformedMessageException extends KafkaCodecException {
     public MalformedMessageException in(String name, int messageVersion, String path) {
         return messageName != null
                 ? this
-                : sameStack(this, new MalformedMessageException(reason, offset, remaining, name, messageVersion, path));
+                : sameStack(
+                        this,
+                        new MalformedMessageException(kind, reason, offset, remaining, name, messageVersion, path));
     }
 
     /** Whether {@code first} can have come before this error: it is about the same bytes, and not at a later offset. */
@@ -74,7 +95,20 @@ public final class MalformedMessageException extends KafkaCodecException {
      * @param left how many bytes were left there
      */
     public MalformedMessageException at(String exactly, int at, int left) {
-        return sameStack(this, new MalformedMessageException(exactly, at, left, messageName, version, fieldPath));
+        return sameStack(this, new MalformedMessageException(kind, exactly, at, left, messageName, version, fieldPath));
+    }
+
+    /** Returns a copy of this error with the kind, reason and offset of a more precise one. */
+    public MalformedMessageException at(MalformedMessageException exact) {
+        return sameStack(
+                this,
+                new MalformedMessageException(
+                        exact.kind, exact.reason, exact.offset, exact.remaining, messageName, version, fieldPath));
+    }
+
+    /** Returns the kind of fault, which does not depend on the wording of {@link #reason}. */
+    public Kind kind() {
+        return kind == null ? Kind.OTHER : kind;
     }
 
     /** What was expected and what was found. */

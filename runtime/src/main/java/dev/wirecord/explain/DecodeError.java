@@ -29,7 +29,7 @@ final class DecodeError {
         String reason = "not decoded as " + schema.name() + ": " + reason(schema, in);
         tree.section(NodeKind.PART, NAME, "", reason, start + size);
         tree.end(start + size);
-        return new Failure("", start, reason, size);
+        return new Failure("", start, MalformedMessageException.Kind.OTHER, reason, size);
     }
 
     private static String reason(MessageSchema schema, ByteReader in) {

@@ -1,19 +1,21 @@
 package dev.wirecord.explain;
 
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.error.MalformedMessageException.Kind;
 
 /**
  * Why bytes could not be explained to their end.
  *
  * @param path the field at fault, as {@link FieldPaths} writes it; empty when it is none in particular
  * @param offset the byte at which reading stopped, counted from the first one explained
+ * @param kind whether the bytes are too short, too long or wrong in another way
  * @param reason what was expected and what was found
  * @param remaining how many bytes were left from there
  */
-public record Failure(String path, int offset, String reason, int remaining) {
+public record Failure(String path, int offset, Kind kind, String reason, int remaining) {
 
     static Failure of(String path, MalformedMessageException error) {
-        return new Failure(path, error.offset(), error.reason(), error.remaining());
+        return new Failure(path, error.offset(), error.kind(), error.reason(), error.remaining());
     }
 
     /** The failure in words: path, byte in hex as {@link ByteGrid} counts, reason and what was left. */

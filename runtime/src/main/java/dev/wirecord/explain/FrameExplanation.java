@@ -170,7 +170,7 @@ final class FrameExplanation {
         FrameBytes.requireSize(size, limits, in.offset(), in.remaining());
         tree.value(size, LengthPrefix.NONE, size);
         Failure failure = size > in.remaining()
-                ? tree.mark(in.malformed("frame size " + size + " exceeds the remaining bytes"))
+                ? tree.mark(in.truncated("frame size " + size + " exceeds the remaining bytes"))
                 : null;
         tree.end(in.offset());
         tree.end(in.offset());

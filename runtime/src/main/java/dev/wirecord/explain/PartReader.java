@@ -101,7 +101,7 @@ final class PartReader {
 
     private void requireLength(String name, int length) {
         if (length > in.remaining()) {
-            throw in.malformed(name + " length " + length + " exceeds the remaining bytes");
+            throw in.truncated(name + " length " + length + " exceeds the remaining bytes");
         }
     }
 

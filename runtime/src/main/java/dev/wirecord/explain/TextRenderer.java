@@ -119,7 +119,7 @@ public final class TextRenderer {
             return DecodeError.is(node) || TypedRecords.isMismatch(node) ? node.note() : cut(node.note());
         }
         Failure failure = node.failure();
-        return "error at " + new Failure("", failure.offset(), failure.reason(), failure.remaining());
+        return "error at " + new Failure("", failure.offset(), failure.kind(), failure.reason(), failure.remaining());
     }
 
     /** A note of one line and 78 characters at most: a longer one ends after a word, with an ellipsis. */

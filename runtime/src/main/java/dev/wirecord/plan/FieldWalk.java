@@ -1,5 +1,6 @@
 package dev.wirecord.plan;
 
+import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.plan.Selection.Step;
 import dev.wirecord.schema.MessageType;
@@ -38,7 +39,11 @@ public abstract class FieldWalk<R> {
     protected final boolean walkAll(MessagePlan plan, Selector<R> selector) {
         boolean isKept = walkStruct(plan.select(selector));
         if (in.remaining() != 0 && plan.schema().type() != MessageType.REQUEST) {
-            throw in.malformed("unexpected bytes after the message");
+            throw new MalformedMessageException(
+                    MalformedMessageException.Kind.TRAILING_BYTES,
+                    "unexpected bytes after the message",
+                    in.position(),
+                    in.remaining());
         }
         return isKept;
     }

@@ -218,7 +218,11 @@ public final class FrameCursor {
     }
 
     private MalformedMessageException truncated(long length) {
-        return malformed("expected " + length + (length == 1 ? " more byte" : " more bytes"));
+        return new MalformedMessageException(
+                MalformedMessageException.Kind.TRUNCATED,
+                "expected " + length + (length == 1 ? " more byte" : " more bytes"),
+                position,
+                remaining());
     }
 
     /** Creates an error at the current position. */

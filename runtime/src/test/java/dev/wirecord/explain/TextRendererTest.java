@@ -3,6 +3,7 @@ package dev.wirecord.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.wirecord.error.MalformedMessageException.Kind;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +117,7 @@ class TextRendererTest {
 
     @Test
     void aRecordWithAnErrorIsAmongThoseShown() {
-        Failure failure = new Failure("", 5, "key length 9 exceeds the remaining bytes", 1);
+        Failure failure = new Failure("", 5, Kind.TRUNCATED, "key length 9 exceeds the remaining bytes", 1);
 
         assertEquals("""
                 records  [0x0000, 6B]

@@ -130,7 +130,7 @@ class ExplainerAgreesTest {
         } catch (MalformedMessageException e) {
             // Only a codec adds the hint about its Java API.
             String reason = e.reason().replaceFirst("; the input seems to be a whole frame .*", "");
-            Failure expected = new Failure(e.fieldPath().orElse(""), e.offset(), reason, e.remaining());
+            Failure expected = new Failure(e.fieldPath().orElse(""), e.offset(), e.kind(), reason, e.remaining());
             assertEquals(expected, tree.failure(), e.getMessage());
             boolean behindTheMessage = reason.equals("trailing bytes after the message");
             assertEquals(behindTheMessage, e.fieldPath().isEmpty(), e.getMessage());

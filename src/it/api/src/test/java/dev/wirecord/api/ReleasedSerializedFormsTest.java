@@ -88,6 +88,8 @@ class ReleasedSerializedFormsTest {
         assertEquals(Optional.of("hint"), ((InvalidValueException) errors.get(0)).fieldPath());
         assertEquals(Optional.of("lane"), ((UnsupportedVersionException) errors.get(1)).fieldPath());
         assertEquals(Optional.of("scanner"), ((MalformedMessageException) errors.get(2)).fieldPath());
+        assertEquals(MalformedMessageException.Kind.OTHER, ((MalformedMessageException) errors.get(2)).kind());
+        assertEquals(Optional.empty(), ((UnsupportedVersionException) errors.get(1)).retirementReason());
     }
 
     private static dev.wirecord.record.Record firstRecord(Records records) {

@@ -56,7 +56,7 @@ final class InputRecords implements Iterator<ProducerRecord<byte[], byte[]>> {
                     .orElseThrow(() -> new IllegalArgumentException("the input must be in UTF-8")));
         } catch (JsonTextException e) {
             // Its position is within the one line that was parsed.
-            throw invalid(String.valueOf(e.getMessage()).replaceFirst("^line \\d+", ""));
+            throw invalid(", column " + e.column() + ": " + e.reason());
         } catch (RuntimeException e) {
             throw invalid(": " + e.getMessage());
         }

@@ -8,11 +8,13 @@ public final class JsonTextException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    private final String reason;
     private final int line;
     private final int column;
 
     JsonTextException(String reason, int line, int column) {
         super("line " + line + ", column " + column + ": " + reason);
+        this.reason = reason;
         this.line = line;
         this.column = column;
     }
@@ -29,6 +31,11 @@ public final class JsonTextException extends RuntimeException {
                 .replaceAll("maybe a \\(non-standard\\) comment\\?.*", "JSON has no comments")
                 .replaceAll("(?s)(?: \\(start marker| \\(bound as).*", "");
         return new JsonTextException(reason, place);
+    }
+
+    /** Returns what is wrong, without the position. */
+    public String reason() {
+        return reason;
     }
 
     /** The line of the text, from 1. */

@@ -1,7 +1,7 @@
 package dev.wirecord.explorer.input;
 
 /** Input that cannot be read as what it should be; it says where and why. */
-public final class InputException extends RuntimeException {
+public class InputException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,8 @@ public final class InputException extends RuntimeException {
         this(message, 0, null);
     }
 
-    private InputException(String message, int place, String text) {
+    /** Creates an error at an index of a text. */
+    protected InputException(String message, int place, String text) {
         super(message);
         this.place = place;
         this.text = text;

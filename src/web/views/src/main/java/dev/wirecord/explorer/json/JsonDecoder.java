@@ -63,7 +63,7 @@ public final class JsonDecoder {
         MessageTree tree = new Explainer(CodecRegistry.of()).body(message, version, body);
         if (!tree.isSound()) {
             Failure failure = tree.failure();
-            throw new MalformedMessageException(failure.reason(), failure.offset(), failure.remaining())
+            throw new MalformedMessageException(failure.kind(), failure.reason(), failure.offset(), failure.remaining())
                     .in(message.name(), version, failure.path().isEmpty() ? null : failure.path());
         }
         return toJson(tree.values().orElseThrow());

@@ -68,14 +68,12 @@ public final class WrittenSchemas {
         fields(schema.body(), " ");
     }
 
-    /** What the registry says of a retired message, which has no schema: the end of its error. */
+    /** Returns why a message is retired. It has no schema, so the reason is in the error of its lookup. */
     private static String retirement(CodecRegistry registry, CodecEntry entry) {
         try {
             return EntrySchemas.of(registry, entry).about();
         } catch (UnsupportedVersionException e) {
-            String error = String.valueOf(e.getMessage());
-            int reason = error.indexOf(": ");
-            return reason < 0 ? "" : error.substring(reason + 2);
+            return e.retirementReason().orElse("");
         }
     }
 

@@ -75,6 +75,11 @@ public final class PrefixedTree {
     private static @Nullable Failure shifted(@Nullable Failure failure) {
         return failure == null
                 ? null
-                : new Failure(failure.path(), failure.offset() + PREFIX, failure.reason(), failure.remaining());
+                : new Failure(
+                        failure.path(),
+                        failure.offset() + PREFIX,
+                        failure.kind(),
+                        failure.reason(),
+                        failure.remaining());
     }
 }

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.input.detect;
 
+import dev.wirecord.error.MalformedMessageException.Kind;
 import dev.wirecord.explain.Failure;
 import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.MessageTree;
@@ -39,7 +40,7 @@ final class ResponseFaults {
     }
 
     static boolean hasTrailingBytes(MessageTree tree) {
-        return !tree.isSound() && tree.failure().reason().startsWith("trailing bytes");
+        return !tree.isSound() && tree.failure().kind() == Kind.TRAILING_BYTES;
     }
 
     /** Returns the symptom and the possible causes, one sentence each. */
@@ -74,9 +75,9 @@ final class ResponseFaults {
             return " is too long: it has " + bytes(failure.remaining()) + " after its last field.";
         }
         String field = failure.path().isEmpty() ? "its header" : failure.path();
-        boolean isShort =
-                failure.reason().startsWith("expected ") || failure.reason().contains("remaining bytes");
-        return isShort ? " is too short: it ends before the end of " + field + "." : " is malformed in " + field + ".";
+        return failure.kind() == Kind.TRUNCATED
+                ? " is too short: it ends before the end of " + field + "."
+                : " is malformed in " + field + ".";
     }
 
     private Optional<String> otherVersions() {

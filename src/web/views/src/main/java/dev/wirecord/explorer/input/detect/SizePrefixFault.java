@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.input.detect;
 
+import dev.wirecord.error.MalformedMessageException.Kind;
 import dev.wirecord.explain.Failure;
 import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.MessageTree;
@@ -69,7 +70,7 @@ record SizePrefixFault(Recognition response, int length) {
 
     /** Puts the given size prefix and its failure into the tree of the corrected frame. */
     private static MessageTree withFailure(MessageTree valid, byte[] shown, String reason) {
-        Failure failure = new Failure("", 0, reason, shown.length);
+        Failure failure = new Failure("", 0, Kind.OTHER, reason, shown.length);
         MessageNode root = valid.root();
         MessageNode framing = root.children().get(0);
         MessageNode size = framing.children().get(0);

@@ -92,7 +92,7 @@ final class BinaryLiteral {
         int start = at;
         StringLiteral string = new StringLiteral(text, at);
         if (!string.isClosed()) {
-            throw InputException.at(text, start, StringLiteral.NO_END);
+            throw new UnterminatedStringException(text, start);
         }
         for (; at < string.end(); at++) {
             if (text.charAt(at) >= 0x80) {

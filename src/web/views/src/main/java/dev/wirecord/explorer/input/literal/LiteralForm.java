@@ -1,7 +1,5 @@
 package dev.wirecord.explorer.input.literal;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.text.BytesForm;
@@ -42,9 +40,9 @@ public final class LiteralForm implements BytesForm {
     private static Optional<GivenBytes> parse(String text) {
         try {
             return new LiteralReader(text).read();
-        } catch (InputException e) {
+        } catch (UnterminatedStringException e) {
             String joined = text.replace("\r", "").replace("\n", "");
-            if (!requireNonNull(e.getMessage()).endsWith(StringLiteral.NO_END) || joined.length() == text.length()) {
+            if (joined.length() == text.length()) {
                 throw e;
             }
             // A terminal or a chat has broken a line within the string.

@@ -7,9 +7,6 @@ import dev.wirecord.explorer.input.text.Letters;
 /** Adjacent string literals that together contain bytes, hex or base64. */
 final class StringLiteral {
 
-    /** What is wrong with a string whose closing quote is not on its line. */
-    static final String NO_END = "Unterminated string literal.";
-
     private static final String NAMED = "abtnvfre";
     private static final byte[] NAMED_VALUES = {7, 8, 9, 10, 11, 12, 13, 27};
 
@@ -89,7 +86,7 @@ final class StringLiteral {
         }
         isClosed = false;
         if (isEscaped) {
-            throw InputException.at(text, start, NO_END);
+            throw new UnterminatedStringException(text, start);
         }
     }
 
@@ -114,7 +111,7 @@ final class StringLiteral {
         } else if (c == '\r' || c == '\n') {
             if (text.startsWith("x", at + 1)) {
                 // An escape in two parts.
-                throw InputException.at(text, at, NO_END);
+                throw new UnterminatedStringException(text, at);
             }
             at += text.startsWith("\r\n", at) ? 2 : 1;
         } else {
