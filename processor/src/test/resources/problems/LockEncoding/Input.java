@@ -7,5 +7,5 @@ class Input {
 
     @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
     record QuotaRequest(int size) {}
- // ^ [LockEncoding] Byte 9 of wire.lock, in line 2, is neither UTF-8 nor UTF-16. Correct it, or restore the file from version control.
+ // ^ [LockEncoding] wire.lock is not valid UTF-8. Restore the file from version control, or save it as UTF-8.
 }

@@ -11,7 +11,6 @@ import dev.wirecord.processor.fixture.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Collectors;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.BeforeEach;
@@ -239,13 +238,34 @@ class LockTest {
     void whatEditorsDoToAFileIsRead(String encoding) throws IOException {
         compile(quota("versions = \"0\"", "int size"));
         String before = Files.readString(lock).replace("\n", " \t\r\n");
-        for (String mark : List.of("", "\ufeff")) {
-            Files.write(lock, (mark + before).getBytes(encoding));
-            compile(quota("versions = \"0\"", "int size"));
-            assertEquals(mark + before, new String(Files.readAllBytes(lock), encoding));
-        }
+        Files.write(lock, ("\ufeff" + before).getBytes(encoding));
+        compile(quota("versions = \"0\"", "int size"));
+        assertEquals("\ufeff" + before, new String(Files.readAllBytes(lock), encoding));
         String log = workspace.compile(quota("versions = \"0\"", "long size"));
         assertTrue(log.contains("[LockFieldChanged]"), log);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void utf16WithoutAByteOrderMarkIsRejectedAndKept(String encoding) throws IOException {
+        compile(quota("versions = \"0\"", "int size"));
+        String before = Files.readString(lock);
+        Files.write(lock, before.getBytes(encoding));
+
+        String log = workspace.compile(quota("versions = \"0\"", "int size"));
+
+        assertTrue(log.contains("[LockEncoding]"), log);
+        assertEquals(before, new String(Files.readAllBytes(lock), encoding));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aFileWithOnlyAByteOrderMarkIsEmpty(String encoding) throws IOException {
+        Files.write(lock, new byte[0]);
+        String expected = workspace.compile(quota("versions = \"0\"", "int size"));
+        Files.write(lock, "\ufeff".getBytes(encoding));
+
+        assertEquals(expected, workspace.compile(quota("versions = \"0\"", "int size")));
     }
 
     @ParameterizedTest

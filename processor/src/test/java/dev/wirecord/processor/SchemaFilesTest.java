@@ -46,8 +46,6 @@ class SchemaFilesTest {
         "UTF-8, \ufeff, GateLog.json",
         "UTF-16LE, \ufeff, GateLog.json",
         "UTF-16BE, \ufeff, GateLog.json",
-        "UTF-16LE, '', GateLog.json",
-        "UTF-16BE, '', GateLog.json",
         "UTF-8, '', GATELOG.JSON"
     })
     void anyEncodingAndCapitals(String encoding, String mark, String name) throws IOException {
@@ -98,14 +96,15 @@ class SchemaFilesTest {
     @Test
     void everyFileThatIsRefusedIsNamed() throws IOException {
         for (String name : List.of("A.json", "B.json")) {
-            Files.write(folder.resolve(name), new byte[] {'{', (byte) 0xfc, '}'});
+            // Windows-1252, and UTF-16 without a byte order mark.
+            byte[] bytes = name.startsWith("A") ? new byte[] {'{', (byte) 0xfc, '}'} : new byte[] {'{', 0, '}', 0};
+            Files.write(folder.resolve(name), bytes);
         }
         Stream<String> problems = compile().errors().stream().map(each -> each.getMessage(null));
         assertEquals(
                 Stream.of("A.json", "B.json")
-                        .map(
-                                name -> "[SchemaUnreadable] " + Folders.withSlashes(folder.resolve(name))
-                                        + ": The schema cannot be read: It is not encoded in UTF-8 or UTF-16. Correct the file.")
+                        .map(name -> "[SchemaUnreadable] " + Folders.withSlashes(folder.resolve(name))
+                                + ": The schema cannot be read: It must be saved as UTF-8. Correct the file.")
                         .toList(),
                 problems.toList());
     }

@@ -1,8 +1,11 @@
 package dev.wirecord.explorer.send;
 
 import dev.wirecord.explorer.input.InputException;
+import dev.wirecord.explorer.input.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads PEM certificates and keys (RFC 7468). */
 final class PemText {
 
+    static final String BEGIN = "-----BEGIN ";
+
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----((?:[^-]++|-(?!----))*+)-----END \\1-----");
 
@@ -27,6 +32,16 @@ final class PemText {
     private static final int REJECTED_USES_TAG = 0xa0;
 
     private PemText() {}
+
+    /** Reads a file that may be PEM. For a binary key store, the result has no {@link #BEGIN}. */
+    static String read(Path file) throws IOException {
+        String text = SavedText.lenient(Files.readAllBytes(file));
+        if (!text.contains(BEGIN) && text.replace("\0", "").contains(BEGIN)) {
+            throw new InputException(
+                    file + " has zero bytes, as in UTF-16 without a byte order mark. " + SavedText.ADVICE);
+        }
+        return text;
+    }
 
     /** Removes private keys from text that is read only for its certificates. */
     static String withoutKeys(String text) {

@@ -3,13 +3,13 @@ package dev.wirecord.explorer.storage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.wirecord.explorer.input.SavedText;
 import dev.wirecord.explorer.json.JsonSign;
 import dev.wirecord.json.internal.JsonTextException;
 import dev.wirecord.json.internal.JsonTexts;
 import dev.wirecord.json.internal.VisibleText;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ enum TextFile {
 
     /** Shows what the file says. */
     void list(Path file, Report report) throws IOException {
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        String text = SavedText.lenient(Files.readAllBytes(file));
         if (columns.isEmpty()) {
             members(text, report);
         } else {

@@ -27,7 +27,7 @@ public final class JsonValues {
      */
     public static List<byte[]> encode(String text, BiFunction<String, OptionalInt, byte[]> encoder) {
         List<byte[]> values = new ArrayList<>();
-        int start = skipWhitespace(text, text.startsWith("\ufeff") ? 1 : 0);
+        int start = skipWhitespace(text, 0);
         do {
             int end = endOfObject(text, start);
             int next = skipWhitespace(text, end);

@@ -6,11 +6,10 @@ import dev.wirecord.processor.diagnostic.CopyProblem;
 import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
+import dev.wirecord.processor.schemas.FileText;
 import dev.wirecord.processor.schemas.SchemaFile;
-import dev.wirecord.schemafile.SchemaEncoding;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -39,13 +38,12 @@ public final class OriginalFiles {
             diagnostics.report(copyOf.anchor(), CopyProblem.COPY_FILE_MISSING, name);
             return Optional.empty();
         }
-        try {
-            return Original.parse(copyOf, new SchemaFile(name, SchemaEncoding.of(bytes.get()), true), diagnostics);
-        } catch (CharacterCodingException e) {
-            diagnostics.report(
-                    copyOf.anchor().in(name), Problem.SCHEMA_UNREADABLE, "It is not encoded in UTF-8 or UTF-16");
+        Optional<String> text = FileText.decode(bytes.get());
+        if (text.isEmpty()) {
+            diagnostics.report(copyOf.anchor().in(name), Problem.SCHEMA_UNREADABLE, FileText.OTHER_ENCODING);
             return Optional.empty();
         }
+        return Original.parse(copyOf, new SchemaFile(name, text.get(), true), diagnostics);
     }
 
     /** Searches the module path, where build tools put the dependencies of a module. */

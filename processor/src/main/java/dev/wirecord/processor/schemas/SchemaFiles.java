@@ -4,10 +4,8 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Located;
 import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
-import dev.wirecord.schemafile.SchemaEncoding;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,11 +103,10 @@ public final class SchemaFiles {
     }
 
     private void add(String name, byte[] bytes, boolean isNamed, SourceAnchor anchor) {
-        try {
-            found.add(new SchemaFile(name, SchemaEncoding.of(bytes), isNamed));
-        } catch (CharacterCodingException e) {
-            diagnostics.report(anchor, Problem.SCHEMA_UNREADABLE, "It is not encoded in UTF-8 or UTF-16");
-        }
+        FileText.decode(bytes)
+                .ifPresentOrElse(
+                        text -> found.add(new SchemaFile(name, text, isNamed)),
+                        () -> diagnostics.report(anchor, Problem.SCHEMA_UNREADABLE, FileText.OTHER_ENCODING));
     }
 
     /** Reads single schemas from the class path of the compilation. */

@@ -1,5 +1,6 @@
 package dev.wirecord.json;
 
+import dev.wirecord.json.internal.FileText;
 import dev.wirecord.json.internal.JsonTextException;
 import dev.wirecord.json.internal.SchemaText;
 import dev.wirecord.schema.MessageSchema;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Loads schema files at run time, without generated classes: those that {@code -Awirecord.export} writes, and Kafka's
- * own. Files may be in UTF-8 or UTF-16.
+ * own. Files may be in UTF-8, or in UTF-16 with a byte order mark.
  *
  * <p>Unknown attributes are errors. So are more than 100 levels of nesting or 100,000 fields, counting a common struct
  * once per use.
@@ -58,7 +59,7 @@ public final class SchemaFiles {
 
     private static MessageSchema read(Path file, Map<String, Path> filesByMessage) {
         try {
-            String text = SchemaText.decode(Files.readAllBytes(file));
+            String text = FileText.decode(Files.readAllBytes(file));
             MessageSchema schema = SchemaText.parse(text);
             Path other = filesByMessage.putIfAbsent(schema.name(), file);
             if (other != null) {

@@ -280,6 +280,26 @@ class SchemaFilesTest {
                 failure(() -> SchemaFiles.read(file)));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void rejectsUtf16WithoutAByteOrderMark(String charset) throws IOException {
+        Path file = Files.writeString(directory.resolve("M.json"), "{}", Charset.forName(charset));
+
+        assertEquals(
+                file + ", line 1, column 1: invalid byte sequence; save the file as UTF-8",
+                failure(() -> SchemaFiles.read(file)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aFileWithOnlyAByteOrderMarkIsEmpty(String charset) throws IOException {
+        Path file = Files.writeString(directory.resolve("M.json"), "\ufeff", Charset.forName(charset));
+
+        assertEquals(
+                file + ", line 1, column 1: expected a schema, but the file is empty",
+                failure(() -> SchemaFiles.read(file)));
+    }
+
     @Test
     void rejectsTwoFilesWithOneMessageName() throws IOException {
         Path first = write("A.json", HEAD + "'fields': []}");

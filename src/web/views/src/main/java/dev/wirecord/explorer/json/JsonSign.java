@@ -11,7 +11,7 @@ public final class JsonSign {
      * brackets, too, and many logs have a time or a level in some.
      */
     private static final Pattern START = Pattern.compile(
-            "\\ufeff?\\s*(?!\\s)(?:/[/*]|(?![\\[{(\\s]*(?:0x|\\\\x|[0-9a-fA-F]{2,}\\W))(?:\\{|\\[\\s*[\\[\\]{\"]))");
+            "\\s*(?!\\s)(?:/[/*]|(?![\\[{(\\s]*(?:0x|\\\\x|[0-9a-fA-F]{2,}\\W))(?:\\{|\\[\\s*[\\[\\]{\"]))");
 
     private JsonSign() {}
 

@@ -4,6 +4,7 @@ import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecProvider;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.explorer.schemas.codec.SchemaCodec;
+import dev.wirecord.json.internal.FileText;
 import dev.wirecord.json.internal.SchemaText;
 import dev.wirecord.net.internal.release.ReleasedApi;
 import dev.wirecord.net.internal.release.Releases;
@@ -34,7 +35,7 @@ final class OlderCodecs implements CodecProvider {
     private static SchemaCodec codec(String message) {
         String file = "common/message/" + message + ".json";
         try (InputStream in = Objects.requireNonNull(OlderCodecs.class.getResourceAsStream(file), file)) {
-            MessageSchema schema = SchemaText.parseAsCatalog(SchemaText.decode(in.readAllBytes()));
+            MessageSchema schema = SchemaText.parseAsCatalog(FileText.decode(in.readAllBytes()));
             CodecEntry entry = new CodecEntry(
                     schema.type(), schema.apiKey(), schema.name(), schema.name(), schema.versions(), schema.flexible());
             return new SchemaCodec(entry, () -> schema);

@@ -14,7 +14,7 @@ class JsonSignTest {
                 "{\"topics\": null}",
                 "{",
                 "{topics: []}",
-                "\ufeff\n  {}",
+                "\n  {}",
                 "[{\"topics\": null}]",
                 "[ ]",
                 "// a comment\n{}",

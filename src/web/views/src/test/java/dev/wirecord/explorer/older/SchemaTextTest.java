@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.json.internal.FileText;
 import dev.wirecord.json.internal.SchemaText;
 import dev.wirecord.kafka.KafkaCodecs;
 import dev.wirecord.schema.MessageSchema;
@@ -41,7 +42,7 @@ class SchemaTextTest {
         for (CodecEntry entry : entries) {
             String file = "/common/message/" + entry.name() + ".json";
             try (InputStream in = ApiMessageType.class.getResourceAsStream(file)) {
-                MessageSchema read = SchemaText.parseAsCatalog(SchemaText.decode(in.readAllBytes()));
+                MessageSchema read = SchemaText.parseAsCatalog(FileText.decode(in.readAllBytes()));
                 MessageSchema expected = registry.codec(entry.name()).schema();
 
                 // The processor needs words for Javadoc where a schema says nothing of a field.
