@@ -4,6 +4,7 @@ import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaStruct;
 import dev.wirecord.processor.companion.CompanionWriter;
+import dev.wirecord.processor.compilation.Compilation;
 import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compilation.InternalErrors;
 import dev.wirecord.processor.compilation.MissingTypes;
@@ -17,7 +18,6 @@ import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.emit.CodecEmitter;
-import dev.wirecord.processor.incremental.ClassOutput;
 import dev.wirecord.processor.incremental.UnfinishedTypes;
 import dev.wirecord.processor.kafka.KafkaCheck;
 import dev.wirecord.processor.model.MessageModel;
@@ -49,29 +49,31 @@ import javax.lang.model.util.Elements;
  */
 final class CodecStep {
 
+    private final Compilation compilation;
     private final ProcessingEnvironment environment;
     private final Set<String> inMessages = new HashSet<>();
     private final Subclasses subclasses = new Subclasses();
     private final KafkaCheck kafka = new KafkaCheck();
-    private final CompiledTypes compiled = new CompiledTypes();
-    private final Reporter reporter = new Reporter(compiled::hasPartOf);
-    private ClassOutput output;
+    private final CompiledTypes compiled;
+    private final Reporter reporter;
     private UnfinishedTypes unfinished;
     private Backlog backlog;
     private MissingTypes missingTypes;
     private MissingMessageCheck missingMessage;
     private boolean wroteCodec;
 
-    CodecStep(ProcessingEnvironment environment) {
-        this.environment = environment;
+    CodecStep(Compilation compilation) {
+        this.compilation = compilation;
+        this.compiled = compilation.compiled();
+        this.reporter = compilation.newReporter();
+        this.environment = compilation.environment();
     }
 
     void process(RoundEnvironment round) {
-        compiled.add(round);
         round.getRootElements().stream()
                 .findFirst()
                 .ifPresentOrElse(
-                        root -> InternalErrors.guard(environment, reporter, root, () -> processRound(round)),
+                        root -> InternalErrors.guard(reporter, root, () -> processRound(round)),
                         () -> processRound(round));
     }
 
@@ -82,7 +84,7 @@ final class CodecStep {
         checkSources(round);
         wroteCodec = false;
         for (TypeElement type : inBuilderOrder(typesToProcess(round))) {
-            InternalErrors.guard(environment, reporter, type, () -> {
+            InternalErrors.guard(reporter, type, () -> {
                 if (MessageAnnotations.isMessage(type)) {
                     processMessage(type, round);
                 } else {
@@ -94,20 +96,12 @@ final class CodecStep {
     }
 
     private void start(RoundEnvironment round) {
-        output = new ClassOutput(environment);
-        unfinished = new UnfinishedTypes(environment, compiled, output);
-        CompanionWriter companions = new CompanionWriter(
-                environment,
-                compiled,
-                output,
-                unfinished,
-                reporter,
-                WirecordProcessor.class.getName(),
-                () -> MessagePipeline.findStale(environment, compiled, output));
-        missingTypes = new MissingTypes(environment, compiled, reporter);
-        missingMessage = new MissingMessageCheck(environment, compiled, output, reporter);
-        backlog = new Backlog(environment, companions);
-        backlog.addEarlierCompilations(round, compiled, output, unfinished);
+        unfinished = new UnfinishedTypes(compilation);
+        CompanionWriter companions = new CompanionWriter(compilation, unfinished, reporter);
+        missingTypes = new MissingTypes(compilation, reporter);
+        missingMessage = new MissingMessageCheck(compilation, reporter);
+        backlog = new Backlog(compilation, companions);
+        backlog.addEarlierCompilations(round, unfinished);
     }
 
     private void checkSources(RoundEnvironment round) {
@@ -127,10 +121,8 @@ final class CodecStep {
     }
 
     private void finishRound(RoundEnvironment round) {
-        reporter.print(
-                kafka.finishRound(
-                        struct -> output.isElsewhere(struct.className().canonicalName(), compiled)),
-                environment.getMessager());
+        reporter.print(kafka.finishRound(
+                struct -> compilation.output().isElsewhere(struct.className().canonicalName(), compiled)));
         // An error ends the rounds early, before other processors have written their types.
         if (round.processingOver() && !round.errorRaised()) {
             missingTypes.finish();
@@ -168,7 +160,7 @@ final class CodecStep {
                 names.add(type.toString());
             }
         }
-        reporter.print(diagnostics, environment.getMessager());
+        reporter.print(diagnostics);
         return names;
     }
 
@@ -179,7 +171,7 @@ final class CodecStep {
     }
 
     private void processMessage(TypeElement type, RoundEnvironment round) {
-        MessagePipeline pipeline = new MessagePipeline(environment, compiled);
+        MessagePipeline pipeline = new MessagePipeline(compilation);
         MessageModel message = pipeline.run(type).orElse(null);
         if (message != null) {
             subclasses.check(pipeline.declaration(), pipeline.diagnostics());
@@ -205,7 +197,7 @@ final class CodecStep {
     private void writeCodec(TypeElement type, MessageModel message) {
         TypeSpec.Builder codec = new Suppressions(elements()).add(CodecEmitter.emit(message), message.structs());
         Set<String> signatures = AccessSignatures.of(message, elements());
-        if (writer().writeWithHash(message.codecName(), codec, signatures, output, type)) {
+        if (writer().writeWithHash(message.codecName(), codec, signatures, type)) {
             unfinished.add(type);
         }
         unfinished.addOwner(message);
@@ -214,7 +206,7 @@ final class CodecStep {
 
     /** A record that no message of this compilation uses may be used by one of another. */
     private void processStruct(TypeElement type) {
-        MessagePipeline pipeline = new MessagePipeline(environment, compiled);
+        MessagePipeline pipeline = new MessagePipeline(compilation);
         Optional<StructModel> model = pipeline.runStruct(type);
         // In a message it has been checked with that message's versions and adapters.
         if (isOver(pipeline, type, !inMessages.contains(type.toString()))) {
@@ -228,14 +220,14 @@ final class CodecStep {
             return false;
         }
         if (reportsProblems) {
-            reporter.print(pipeline.diagnostics(), environment.getMessager());
+            reporter.print(pipeline.diagnostics());
         }
         return true;
     }
 
     private void checkTypeAnnotations(RoundEnvironment round) {
         for (Diagnostics diagnostics : TypeAnnotations.check(elements(), environment.getTypeUtils(), round)) {
-            reporter.print(diagnostics, environment.getMessager());
+            reporter.print(diagnostics);
         }
     }
 
@@ -251,11 +243,11 @@ final class CodecStep {
                         isStatic ? "static" : "transient");
             }
         }
-        reporter.print(diagnostics, environment.getMessager());
+        reporter.print(diagnostics);
     }
 
     private SourceWriter writer() {
-        return new SourceWriter(environment, WirecordProcessor.class.getName(), reporter);
+        return new SourceWriter(compilation, reporter);
     }
 
     private Elements elements() {

@@ -1,11 +1,10 @@
 package dev.wirecord.processor;
 
-import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compilation.Compilation;
 import dev.wirecord.processor.compilation.InternalErrors;
 import dev.wirecord.processor.compilation.Options;
 import dev.wirecord.processor.compiler.EclipseWorkspace;
 import dev.wirecord.processor.diagnostic.Reporter;
-import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.Element;
 
@@ -26,20 +25,20 @@ import javax.lang.model.element.Element;
  */
 final class ProviderStep {
 
-    private final ProcessingEnvironment environment;
-    private final CompiledTypes compiled = new CompiledTypes();
-    private final Reporter reporter = new Reporter(compiled::hasPartOf);
+    private final Compilation compilation;
+    private final Reporter reporter;
     private Element root;
     private BatchSession batch;
     private WorkspaceSession workspace;
 
-    ProviderStep(ProcessingEnvironment environment) {
-        this.environment = environment;
+    ProviderStep(Compilation compilation) {
+        this.compilation = compilation;
+        this.reporter = compilation.newReporter();
     }
 
     void process(RoundEnvironment round) {
-        if (EclipseWorkspace.builds(environment)) {
-            WorkspaceSession session = workspace == null ? new WorkspaceSession(environment) : workspace;
+        if (EclipseWorkspace.builds(compilation.environment())) {
+            WorkspaceSession session = workspace == null ? new WorkspaceSession(compilation) : workspace;
             workspace = round.processingOver() ? null : session;
             session.process(round);
         } else {
@@ -56,14 +55,13 @@ final class ProviderStep {
         if (anchor == null) {
             processRound(round);
         } else {
-            InternalErrors.guard(environment, reporter, anchor, () -> processRound(round));
+            InternalErrors.guard(reporter, anchor, () -> processRound(round));
         }
     }
 
     private void processRound(RoundEnvironment round) {
-        compiled.add(round);
         if (batch == null) {
-            batch = new BatchSession(environment, compiled, reporter, root);
+            batch = new BatchSession(compilation, reporter, root);
         }
         batch.process(round);
     }

@@ -4,7 +4,7 @@ import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeSpec;
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.processor.companion.CompanionClasses;
-import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compilation.Compilation;
 import dev.wirecord.processor.compilation.InternalErrors;
 import dev.wirecord.processor.declaration.MessageDeclaration;
 import dev.wirecord.processor.declaration.Nullness;
@@ -13,8 +13,6 @@ import dev.wirecord.processor.emit.BuilderEmitter;
 import dev.wirecord.processor.emit.RecordEmitter;
 import dev.wirecord.processor.importing.SchemaPackage;
 import dev.wirecord.processor.importing.WholeApis;
-import dev.wirecord.processor.incremental.ClassOutput;
-import dev.wirecord.processor.incremental.ImportedRecords;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.processor.model.ReleasedMembers;
 import dev.wirecord.processor.model.StructModel;
@@ -39,47 +37,45 @@ import javax.lang.model.util.ElementFilter;
  */
 final class SchemasStep {
 
+    private final Compilation compilation;
     private final ProcessingEnvironment environment;
-    private final Reporter reporter = new Reporter();
-    private final CompiledTypes compiled = new CompiledTypes();
-    private ClassOutput output;
+    private final Reporter reporter;
 
-    SchemasStep(ProcessingEnvironment environment) {
-        this.environment = environment;
+    SchemasStep(Compilation compilation) {
+        this.compilation = compilation;
+        this.environment = compilation.environment();
+        this.reporter = compilation.newReporter();
     }
 
     void process(RoundEnvironment round) {
-        compiled.add(round);
         Map<String, MessageDeclaration> apis = new HashMap<>();
         // In the order of their names, whatever that of the compiler is, so that problems are always the same.
         List<SchemaPackage> packages = new ArrayList<>();
         ElementFilter.packagesIn(round.getElementsAnnotatedWith(KafkaSchemas.class)).stream()
                 .sorted(Comparator.comparing(Element::toString))
                 .forEach(element -> InternalErrors.guard(
-                        environment,
-                        reporter,
-                        element,
-                        () -> packages.add(new SchemaPackage(element, environment, apis))));
+                        reporter, element, () -> packages.add(new SchemaPackage(element, environment, apis))));
         WholeApis.check(packages, round);
         for (SchemaPackage schemas : packages) {
-            reporter.print(schemas.diagnostics(), environment.getMessager());
+            reporter.print(schemas.diagnostics());
             if (schemas.diagnostics().isClean()) {
-                InternalErrors.guard(environment, reporter, schemas.element(), () -> write(schemas));
+                InternalErrors.guard(reporter, schemas.element(), () -> write(schemas));
             }
         }
     }
 
     private void write(SchemaPackage schemas) {
-        SourceWriter writer = new SourceWriter(environment, WirecordProcessor.class.getName(), reporter);
+        SourceWriter writer = new SourceWriter(compilation, reporter);
         Suppressions suppressions = new Suppressions(environment.getElementUtils());
         List<MessageModel> messages = schemas.models();
-        if (messages.stream().anyMatch(message -> ImportedRecords.crashesJavac(environment, compiled, message))) {
-            reporter.print(MessagePipeline.staleClasses(schemas.element()), environment.getMessager());
+        if (messages.stream()
+                .anyMatch(message -> compilation.imported().crashesJavac(compilation.compiled(), message))) {
+            reporter.print(MessagePipeline.staleClasses(schemas.element()));
             return;
         }
         Map<ClassName, ReleasedMembers> members = schemas.members();
         for (MessageModel message : messages) {
-            ImportedRecords.add(environment, message);
+            compilation.imported().add(message);
             MessageModel response = response(message.schema(), messages);
             List<StructModel> withBuilder = message.isRetired()
                     ? List.of()
@@ -111,14 +107,8 @@ final class SchemasStep {
         TypeElement existing = environment
                 .getElementUtils()
                 .getTypeElement(struct.generatedName("Builder").canonicalName());
-        if (existing == null) {
-            return true;
-        }
-        if (output == null) {
-            output = new ClassOutput(environment);
-        }
-        return CompanionClasses.isReplaced(
-                existing, struct.className().canonicalName(), compiled, output, WirecordProcessor.class.getName());
+        return existing == null
+                || CompanionClasses.isReplaced(existing, struct.className().canonicalName(), compilation);
     }
 
     /** The message that answers a request, or null where there is none. */

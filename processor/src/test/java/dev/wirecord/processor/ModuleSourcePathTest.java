@@ -3,9 +3,9 @@ package dev.wirecord.processor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.processor.compilation.ClassOutput;
 import dev.wirecord.processor.fixture.Compilations;
 import dev.wirecord.processor.fixture.Workspace;
-import dev.wirecord.processor.incremental.ClassOutput;
 import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.nio.file.Files;

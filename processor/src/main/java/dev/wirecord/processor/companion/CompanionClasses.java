@@ -1,9 +1,8 @@
 package dev.wirecord.processor.companion;
 
 import dev.wirecord.annotation.WirecordGenerated;
-import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compilation.Compilation;
 import dev.wirecord.processor.declaration.AnnotationReader;
-import dev.wirecord.processor.incremental.ClassOutput;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,15 +16,14 @@ public final class CompanionClasses {
     private CompanionClasses() {}
 
     /** Returns whether Wirecord generates the companion of a record although a class already has its name. */
-    public static boolean isReplaced(
-            TypeElement existing, String record, CompiledTypes compiled, ClassOutput output, String generator) {
-        if (compiled.has(existing)) {
+    public static boolean isReplaced(TypeElement existing, String record, Compilation compilation) {
+        if (compilation.compiled().has(existing)) {
             // Our own output among the sources may be stale. Writing it again reports the conflict.
-            return isMarkedGenerated(existing, generator);
+            return isMarkedGenerated(existing, compilation.generator());
         }
         // An unrelated class of a dependency is shadowed, like any class with the name of a compiled one.
         return existing.getAnnotation(WirecordGenerated.class) != null
-                || (!output.has(existing) && !refersTo(existing, record));
+                || (!compilation.output().has(existing) && !refersTo(existing, record));
     }
 
     /** Returns whether a source has our {@code @Generated}. */

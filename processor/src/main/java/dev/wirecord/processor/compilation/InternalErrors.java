@@ -6,7 +6,6 @@ import dev.wirecord.processor.diagnostic.Diagnostics;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.util.List;
-import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
 
 /** Turns an unexpected exception into a compile error. Uncaught, it would end the build without naming a source file. */
@@ -15,13 +14,13 @@ public final class InternalErrors {
     private InternalErrors() {}
 
     /** Runs work for an element, and prints an exception as an error at that element. */
-    public static void guard(ProcessingEnvironment environment, Reporter reporter, Element element, Runnable work) {
+    public static void guard(Reporter reporter, Element element, Runnable work) {
         try {
             work.run();
         } catch (RuntimeException e) {
             Diagnostics diagnostics = new Diagnostics();
             report(e, element, List.of(), diagnostics);
-            reporter.print(diagnostics, environment.getMessager());
+            reporter.print(diagnostics);
         }
     }
 

@@ -10,7 +10,6 @@ import dev.wirecord.processor.diagnostic.SourceAnchor;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 import org.jspecify.annotations.Nullable;
@@ -21,18 +20,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MissingTypes {
 
-    private final ProcessingEnvironment environment;
     private final CompiledTypes compiled;
     private final Reporter reporter;
     private final Diagnostics diagnostics = new Diagnostics();
     private @Nullable JavacOutcome outcome;
 
-    public MissingTypes(ProcessingEnvironment environment, CompiledTypes compiled, Reporter reporter) {
-        this.environment = environment;
-        this.compiled = compiled;
+    public MissingTypes(Compilation compilation, Reporter reporter) {
+        this.compiled = compilation.compiled();
         this.reporter = reporter;
         // A method reference would load javac's API under other compilers too.
-        JavacEnvironment.unwrap(environment).ifPresent(javac -> outcome = JavacOutcome.listen(javac));
+        JavacEnvironment.unwrap(compilation.environment()).ifPresent(javac -> outcome = JavacOutcome.listen(javac));
     }
 
     /** Adds what a message is waiting for, except what the compiler reports itself. */
@@ -65,7 +62,7 @@ public final class MissingTypes {
 
     /** Prints the errors. With {@code -proc:only} there are none, because such a run may lack dependencies on purpose. */
     public void finish() {
-        Runnable print = () -> reporter.print(diagnostics, environment.getMessager());
+        Runnable print = () -> reporter.print(diagnostics);
         if (outcome == null) {
             print.run();
         } else if (!diagnostics.isClean()) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The errors that all processors have printed in one compilation by Eclipse's compiler. Its IDE builder only logs an error without
+ * The errors that all steps have printed in one compilation by Eclipse's compiler. Its IDE builder only logs an error without
  * a source position, and writes classes despite any error, so the provider has to repeat them.
  */
 public final class EclipseErrors {

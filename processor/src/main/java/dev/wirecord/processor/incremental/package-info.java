@@ -1,2 +1,2 @@
-/** What earlier compilations left in the output directory, and which of it is stale. */
+/** Finds what earlier compilations have left stale, unfinished or removed in the output directory. */
 package dev.wirecord.processor.incremental;

@@ -2,6 +2,8 @@ package dev.wirecord.processor.provider;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.TypeSpec;
+import dev.wirecord.processor.compilation.ClassOutput;
+import dev.wirecord.processor.compilation.Compilation;
 import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compilation.ListedMessage;
 import dev.wirecord.processor.compilation.Options;
@@ -13,7 +15,6 @@ import dev.wirecord.processor.diagnostic.Problem;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
 import dev.wirecord.processor.emit.ProviderEmitter;
-import dev.wirecord.processor.incremental.ClassOutput;
 import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.processor.source.SourceWriter;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class ProviderWriter {
 
     private static final String SUFFIX = "CodecProvider";
 
+    private final Compilation compilation;
     private final ProcessingEnvironment environment;
     private final Elements elements;
     private final CompiledTypes compiled;
@@ -51,18 +53,14 @@ public final class ProviderWriter {
     private final List<ClassName> written = new ArrayList<>();
     private boolean isChanged;
 
-    public ProviderWriter(
-            ProcessingEnvironment environment,
-            CompiledTypes compiled,
-            ClassOutput output,
-            Reporter reporter,
-            String generator) {
-        this.environment = environment;
+    public ProviderWriter(Compilation compilation, Reporter reporter) {
+        this.compilation = compilation;
+        this.environment = compilation.environment();
         this.elements = environment.getElementUtils();
-        this.compiled = compiled;
-        this.output = output;
+        this.compiled = compilation.compiled();
+        this.output = compilation.output();
         this.reporter = reporter;
-        this.writer = new SourceWriter(environment, generator, reporter);
+        this.writer = new SourceWriter(compilation, reporter);
         this.isWorkspace = EclipseWorkspace.builds(environment);
     }
 
@@ -115,7 +113,7 @@ public final class ProviderWriter {
                 .filter(message -> isAccessible(message, provider.packageName()))
                 .map(ClassName::get)
                 .toList();
-        EclipseErrors errors = Reporter.eclipseErrors(environment.getMessager());
+        EclipseErrors errors = compilation.errors().eclipse();
         write(provider, ProviderEmitter.emitFailed(provider, errors.all(), errors.withoutPosition(), accessible), root);
     }
 
@@ -147,7 +145,7 @@ public final class ProviderWriter {
         if (isWorkspace) {
             writer.writeWithoutOrigins(provider, type, origins[0]);
         } else {
-            isChanged |= writer.writeWithHash(provider, type, Set.of(), output, origins);
+            isChanged |= writer.writeWithHash(provider, type, Set.of(), origins);
         }
         written.add(provider);
     }
@@ -175,7 +173,7 @@ public final class ProviderWriter {
         if (!output.isOfTests()) {
             Diagnostics diagnostics = new Diagnostics();
             written.forEach(provider -> ModuleServices.check(elements.getModuleOf(message), provider, diagnostics));
-            reporter.print(diagnostics, environment.getMessager());
+            reporter.print(diagnostics);
         }
     }
 
@@ -201,7 +199,7 @@ public final class ProviderWriter {
         } else {
             diagnostics.report(SourceAnchor.at(compiledHere), Problem.PROVIDER_NAME, named, standard.canonicalName());
         }
-        reporter.print(diagnostics, environment.getMessager());
+        reporter.print(diagnostics);
         return Optional.empty();
     }
 

@@ -2,6 +2,8 @@ package dev.wirecord.processor.session;
 
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.processor.compilation.ClassOutput;
+import dev.wirecord.processor.compilation.Compilation;
 import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compilation.ListedMessage;
 import dev.wirecord.processor.compilation.Options;
@@ -13,7 +15,6 @@ import dev.wirecord.processor.diagnostic.ExportProblem;
 import dev.wirecord.processor.diagnostic.FileErrors;
 import dev.wirecord.processor.diagnostic.Reporter;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
-import dev.wirecord.processor.incremental.ClassOutput;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ public final class ExportSession {
 
     private final ProcessingEnvironment environment;
     private final CompiledTypes compiled;
+    private final ClassOutput output;
     private final Reporter reporter;
     private final boolean isEnabled;
     private final String path;
@@ -43,9 +45,10 @@ public final class ExportSession {
     private @Nullable Runnable pendingWrite;
     private List<String> pendingRecords = List.of();
 
-    public ExportSession(ProcessingEnvironment environment, CompiledTypes compiled, Reporter reporter) {
-        this.environment = environment;
-        this.compiled = compiled;
+    public ExportSession(Compilation compilation, Reporter reporter) {
+        this.output = compilation.output();
+        this.environment = compilation.environment();
+        this.compiled = compilation.compiled();
         this.reporter = reporter;
         this.isEnabled = environment.getOptions().containsKey(Options.EXPORT);
         // An option without a value maps to null.
@@ -68,8 +71,7 @@ public final class ExportSession {
      * @param messages includes those whose stale codec was regenerated from class files, which have no Javadoc
      * @param earlier the unchanged messages of earlier compilations, which keep their files
      */
-    public void check(
-            List<ListedMessage> messages, List<ListedMessage> earlier, ClassOutput output, Diagnostics diagnostics) {
+    public void check(List<ListedMessage> messages, List<ListedMessage> earlier, Diagnostics diagnostics) {
         if (!isEnabled || messages.isEmpty() || output.isOfTests()) {
             return;
         }
@@ -183,7 +185,7 @@ public final class ExportSession {
             Diagnostics diagnostics = new Diagnostics();
             diagnostics.reportAs(
                     Kind.ERROR, anchor, ExportProblem.EXPORT_DIRECTORY, FileErrors.CLEAN_BUILD, path, reason(e));
-            reporter.print(diagnostics, environment.getMessager());
+            reporter.print(diagnostics);
         }
     }
 

@@ -1,14 +1,14 @@
 package dev.wirecord.processor.session;
 
+import dev.wirecord.processor.compilation.ClassOutput;
+import dev.wirecord.processor.compilation.Compilation;
 import dev.wirecord.processor.compilation.CompiledTypes;
+import dev.wirecord.processor.compilation.MessageIndex;
 import dev.wirecord.processor.declaration.MessageAnnotations;
-import dev.wirecord.processor.incremental.ClassOutput;
-import dev.wirecord.processor.incremental.MessageIndex;
 import dev.wirecord.processor.lock.WireLock;
 import dev.wirecord.processor.model.MessageModel;
 import java.util.List;
 import java.util.Set;
-import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 
@@ -20,11 +20,11 @@ final class LockedRecords {
     private final ClassOutput output;
     private final MessageIndex index;
 
-    LockedRecords(ProcessingEnvironment environment, CompiledTypes compiled) {
-        this.elements = environment.getElementUtils();
-        this.compiled = compiled;
-        this.output = new ClassOutput(environment);
-        this.index = new MessageIndex(environment, output);
+    LockedRecords(Compilation compilation) {
+        this.elements = compilation.environment().getElementUtils();
+        this.compiled = compilation.compiled();
+        this.output = compilation.output();
+        this.index = compilation.index();
     }
 
     /** Returns whether the compiler sees no message with this class name. */

@@ -1,8 +1,7 @@
-package dev.wirecord.processor.incremental;
+package dev.wirecord.processor.compilation;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compiler.OutputFileException;
 import java.io.File;
 import java.io.IOException;
@@ -12,18 +11,14 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import javax.annotation.processing.Filer;
 import javax.annotation.processing.FilerException;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.ModuleElement;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.util.Elements;
 import javax.tools.FileObject;
 import javax.tools.StandardLocation;
 
@@ -36,19 +31,12 @@ public final class ClassOutput {
     /** By which {@code CodecRegistry.load()} finds the provider of the classes. */
     public static final String SERVICE = "META-INF/services/dev.wirecord.codec.CodecProvider";
 
-    /**
-     * The directory of each compilation. Finding it can take a request to create a file, which a compiler allows only once,
-     * even if the file is never written.
-     */
-    private static final Map<Elements, Optional<Path>> FOLDERS = Collections.synchronizedMap(new WeakHashMap<>());
-
     private final ProcessingEnvironment environment;
     private final Optional<Path> folder;
 
-    /** Finds the folder. */
-    public ClassOutput(ProcessingEnvironment environment) {
+    ClassOutput(ProcessingEnvironment environment) {
         this.environment = environment;
-        this.folder = FOLDERS.computeIfAbsent(environment.getElementUtils(), key -> find(environment.getFiler()));
+        this.folder = find(environment.getFiler());
     }
 
     private static Optional<Path> find(Filer filer) {
@@ -105,7 +93,7 @@ public final class ClassOutput {
     }
 
     /** Returns the bytes of a file in a location, one character each; empty if the file cannot be read. */
-    static String read(ProcessingEnvironment environment, StandardLocation location, String path) {
+    public static String read(ProcessingEnvironment environment, StandardLocation location, String path) {
         try (InputStream file =
                 environment.getFiler().getResource(location, "", path).openInputStream()) {
             return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
@@ -126,13 +114,13 @@ public final class ClassOutput {
     }
 
     /** Returns whether a class with a canonical name is here, even if the compiler does not see it. */
-    boolean has(String name) {
+    public boolean has(String name) {
         int dot = name.lastIndexOf('.');
         return classFile(name).isPresent() || (dot >= 0 && has(name.substring(0, dot) + '$' + name.substring(dot + 1)));
     }
 
     /** Returns the file of a class; empty if it is not here. */
-    Optional<Path> classFile(String binaryName) {
+    public Optional<Path> classFile(String binaryName) {
         return folder.map(path -> path.resolve(binaryName.replace('.', '/') + ".class"))
                 .filter(Files::exists);
     }

@@ -1,6 +1,5 @@
-package dev.wirecord.processor.incremental;
+package dev.wirecord.processor.compilation;
 
-import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compiler.JavacEnvironment;
 import dev.wirecord.processor.emit.RecordEmitter;
 import dev.wirecord.processor.model.FieldModel;
@@ -9,12 +8,10 @@ import dev.wirecord.processor.model.StructModel;
 import dev.wirecord.schema.FieldSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.SourceVersion;
 import javax.lang.model.element.TypeElement;
@@ -30,18 +27,22 @@ import javax.lang.model.util.Elements;
  */
 public final class ImportedRecords {
 
-    /** For each compilation, the imported components of the records whose old classes the compiler has loaded. */
-    private static final Map<Elements, Map<String, String>> AT_RISK = Collections.synchronizedMap(new WeakHashMap<>());
+    private final ProcessingEnvironment environment;
 
-    private ImportedRecords() {}
+    /** The imported components of the records whose old classes the compiler has loaded. */
+    private final Map<String, String> atRisk = new HashMap<>();
+
+    ImportedRecords(ProcessingEnvironment environment) {
+        this.environment = environment;
+    }
 
     /** Remembers a message whose record is about to be generated, if javac finds an old class of that name. */
-    public static void add(ProcessingEnvironment environment, MessageModel message) {
+    public void add(MessageModel message) {
         Elements elements = environment.getElementUtils();
         String name = message.body().className().canonicalName();
         if (elements.getTypeElement(name) != null
                 && JavacEnvironment.unwrap(environment).isPresent()) {
-            AT_RISK.computeIfAbsent(elements, key -> new HashMap<>()).put(name, components(message));
+            atRisk.put(name, components(message));
         }
     }
 
@@ -49,8 +50,7 @@ public final class ImportedRecords {
      * Returns whether generating a message's record would crash the compiler, before {@link #isCorrupt} can run. javac 21 throws
      * a {@code NullPointerException} if a component of an old class gains its first annotation.
      */
-    public static boolean crashesJavac(
-            ProcessingEnvironment environment, CompiledTypes compiled, MessageModel message) {
+    public boolean crashesJavac(CompiledTypes compiled, MessageModel message) {
         // First, because looking up a nested record loads its old class, and javac 25 compiles some of these edits.
         if (!SourceVersion.latest().name().equals("RELEASE_21")
                 || JavacEnvironment.unwrap(environment).isEmpty()) {
@@ -75,13 +75,13 @@ public final class ImportedRecords {
     }
 
     /** Returns whether this compilation imports a record again that the compiler has found as a class file. */
-    public static boolean isReplaced(Elements elements, TypeElement record) {
-        return AT_RISK.getOrDefault(elements, Map.of()).containsKey(record.toString());
+    public boolean isReplaced(TypeElement record) {
+        return atRisk.containsKey(record.toString());
     }
 
     /** Returns whether the compiler has mixed an old class into an imported record, given what was read back from it. */
-    public static boolean isCorrupt(Elements elements, TypeElement record, Optional<MessageModel> readBack) {
-        String imported = AT_RISK.getOrDefault(elements, Map.of()).get(record.toString());
+    public boolean isCorrupt(TypeElement record, Optional<MessageModel> readBack) {
+        String imported = atRisk.get(record.toString());
         return imported != null && !readBack.map(ImportedRecords::components).equals(Optional.of(imported));
     }
 

@@ -1,7 +1,6 @@
-package dev.wirecord.processor.incremental;
+package dev.wirecord.processor.compilation;
 
 import com.palantir.javapoet.ClassName;
-import dev.wirecord.processor.compilation.CompiledTypes;
 import dev.wirecord.processor.compiler.JavacEnvironment;
 import dev.wirecord.processor.compiler.JavacSources;
 import dev.wirecord.processor.compiler.OutputFileException;
@@ -30,16 +29,18 @@ import javax.tools.StandardLocation;
  */
 public final class MessageIndex {
 
-    static final String FILE = "META-INF/wirecord/messages";
+    public static final String FILE = "META-INF/wirecord/messages";
 
     private final ProcessingEnvironment environment;
     private final ClassOutput output;
+    private final CompiledTypes compiled;
     private final Map<String, String> sources = new TreeMap<>();
 
     /** Reads what earlier compilations have written. */
-    public MessageIndex(ProcessingEnvironment environment, ClassOutput output) {
+    MessageIndex(ProcessingEnvironment environment, ClassOutput output, CompiledTypes compiled) {
         this.environment = environment;
         this.output = output;
+        this.compiled = compiled;
         output.folder()
                 .map(folder -> folder.resolve(FILE))
                 .filter(Files::exists)
@@ -58,7 +59,7 @@ public final class MessageIndex {
     }
 
     /** The messages of earlier compilations, without those that were deleted since or are compiled now. */
-    public List<TypeElement> others(CompiledTypes compiled) {
+    public List<TypeElement> others() {
         Elements elements = environment.getElementUtils();
         return sources.keySet().stream()
                 .map(elements::getTypeElement)
@@ -76,7 +77,7 @@ public final class MessageIndex {
     }
 
     /** Returns whether a compiled message with the API key of one of the {@link #others} is its copy, and not its replacement. */
-    public boolean isCopy(TypeElement message, TypeElement original, CompiledTypes compiled) {
+    public boolean isCopy(TypeElement message, TypeElement original) {
         String path =
                 ClassName.get(original).topLevelClassName().canonicalName().replace('.', '/');
         String source = sources.getOrDefault(original.toString(), "");
@@ -85,7 +86,7 @@ public final class MessageIndex {
         boolean isGenerated = exists(StandardLocation.SOURCE_OUTPUT, path + ".java");
         // File times are not enough: classes from a build cache are newer than any edit.
         boolean isStillDeclared =
-                isOlder(source, classTime) && !compiledSources(compiled).contains(source);
+                isOlder(source, classTime) && !compiledSources().contains(source);
         // Maven passes a source path, and compiles every new file on it. If it left this one out before, then its
         // excludes select one of the two.
         boolean wasExcluded =
@@ -105,17 +106,17 @@ public final class MessageIndex {
      * Returns the names of the messages whose class file is missing, and whose source is gone or is compiled without them. A
      * missing class file alone proves nothing, because neither {@code -proc:only} nor a failed compilation writes one.
      */
-    List<String> removed(CompiledTypes compiled) {
+    public List<String> removed() {
         List<String> withoutClass = sources.keySet().stream()
-                .filter(name -> !output.has(name) && !isCompiledMessage(name, compiled))
+                .filter(name -> !output.has(name) && !isCompiledMessage(name))
                 .toList();
-        Set<String> compiledSources = withoutClass.isEmpty() ? Set.of() : compiledSources(compiled);
+        Set<String> compiledSources = withoutClass.isEmpty() ? Set.of() : compiledSources();
         return withoutClass.stream()
                 .filter(name -> isSourceGone(name) || compiledSources.contains(sources.get(name)))
                 .toList();
     }
 
-    private boolean isCompiledMessage(String name, CompiledTypes compiled) {
+    private boolean isCompiledMessage(String name) {
         TypeElement type = environment.getElementUtils().getTypeElement(name);
         return type != null && compiled.has(type) && MessageAnnotations.isMessage(type);
     }
@@ -130,7 +131,7 @@ public final class MessageIndex {
         return source.isEmpty() ? Optional.empty() : output.folder().map(folder -> folder.resolve(source));
     }
 
-    private Set<String> compiledSources(CompiledTypes compiled) {
+    private Set<String> compiledSources() {
         return compiled.types().stream()
                 .map(environment.getElementUtils()::getTypeElement)
                 .filter(Objects::nonNull)
@@ -140,7 +141,7 @@ public final class MessageIndex {
     }
 
     /** Returns the names of the messages that earlier compilations have listed. */
-    Set<String> names() {
+    public Set<String> names() {
         return sources.keySet();
     }
 
@@ -150,7 +151,7 @@ public final class MessageIndex {
     }
 
     /** Writes an index that also keeps the lines of some removed messages. */
-    void write(Collection<TypeElement> messages, List<String> removed) {
+    public void write(Collection<TypeElement> messages, List<String> removed) {
         if (output.folder().isPresent()) {
             String kept = removed.stream()
                     .map(name -> line(name, sources.getOrDefault(name, "")))
@@ -160,7 +161,7 @@ public final class MessageIndex {
     }
 
     /** Returns the content of an index with these messages. */
-    String text(Collection<TypeElement> messages) {
+    public String text(Collection<TypeElement> messages) {
         return messages.stream()
                 .filter(message -> !isLibraryClass(message))
                 .map(message -> line(message.toString(), source(message)))
