@@ -26,7 +26,7 @@ public enum SmallerCopy {
     /** Keeps the other fields. Of the baselines, only Protobuf can do that too. */
     KEEPING;
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, name = "NamedSparseEvent")
     public record FiveFields(
             @Nullable String field0,
             @Nullable Long field11,
@@ -39,7 +39,7 @@ public enum SmallerCopy {
         }
     }
 
-    @KafkaEvent(byName = true)
+    @KafkaEvent(byName = true, name = "NamedSparseEvent")
     public record KeptFields(
             @Nullable String field0,
             @Nullable Long field11,
