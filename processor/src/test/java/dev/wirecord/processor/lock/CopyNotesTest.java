@@ -101,10 +101,9 @@ class CopyNotesTest extends CopyFixture {
                         "imported.package-info", "@dev.wirecord.annotation.KafkaSchemas package imported;"));
 
         assertEquals(
-                printed.replace("message event]", "message event missing=Event.Limit:null missing=Event.Count:1]"),
-                exported);
+                printed.replace("=fa6f25a3]", "=fa6f25a3 missing=Event.Limit:null missing=Event.Count:1]"), exported);
         assertEquals(
-                List.of(),
+                List.of("type-id=fa6f25a3"),
                 MessageAbout.attributes(
                         codec(importer.classLoader(), "imported.Event").schema().about()));
         // Earlier releases exported the schema of the codec.

@@ -79,7 +79,8 @@ class EventChoicesTest extends AdviceFixture {
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     void aStoredHiddenComponentKeepsItsBytesOrIsRetired(boolean isByName, boolean isLocked) throws Exception {
-        String event = "@KafkaEvent(byName = " + isByName + ") public record Order(String id, %s int qty) { %s }";
+        String event = "@KafkaEvent(typeId = false, byName = " + isByName
+                + ") public record Order(String id, %s int qty) { %s }";
         MessageCodec<Object> old = build(clean(), event.formatted("String password,", ""));
         byte[] stored = old.encodeWithVersion(create(old, "7", "SECRET", 3), 1);
         String hidden = "@JsonIgnore String password,";
