@@ -16,7 +16,8 @@ class NamedTopicsTest {
 
     @Test
     void theTableHasExactlyTheVersionsInWhichAnIdCanReplaceAName() {
-        Map<?, ?> table = (Map<?, ?>) Internals.field(Internals.load("dev.wirecord.net.filter.NamedTopics"), "FIRST_VERSION_WITH_IDS");
+        Map<?, ?> table = (Map<?, ?>)
+                Internals.field(Internals.load("dev.wirecord.net.filter.NamedTopics"), "FIRST_VERSION_WITH_IDS");
         Set<String> listed = new TreeSet<>();
         table.forEach((request, version) -> listed.add(((Class<?>) request).getSimpleName() + " v" + version));
         Set<String> needed = new TreeSet<>();
@@ -33,8 +34,14 @@ class NamedTopicsTest {
             }
         }
 
-        ManualWork.assertNone(FILE, "fill in the topic names from these versions on", needed.stream().filter(row -> !listed.contains(row)).toList());
-        ManualWork.assertNone(FILE, "remove these rows, which no catalog needs", listed.stream().filter(row -> !needed.contains(row)).toList());
+        ManualWork.assertNone(
+                FILE,
+                "fill in the topic names from these versions on",
+                needed.stream().filter(row -> !listed.contains(row)).toList());
+        ManualWork.assertNone(
+                FILE,
+                "remove these rows, which no catalog needs",
+                listed.stream().filter(row -> !needed.contains(row)).toList());
     }
 
     /** Ignores a response's nullable name, which is null only for an unknown id. */

@@ -95,7 +95,8 @@ class TopicIdsTest {
 
     private static boolean hasNameBesideId(MessageCodec<?> request) {
         return hasNameBesideId(request.schema().body())
-                || hasNameBesideId(Catalog.REGISTRY.response(request.apiKey()).schema().body());
+                || hasNameBesideId(
+                        Catalog.REGISTRY.response(request.apiKey()).schema().body());
     }
 
     private static boolean hasNameBesideId(StructSchema struct) {
