@@ -23,9 +23,7 @@ public final class TenantFilter implements Filter {
 
     /** Returns this filter behind an allow list, because renaming cannot restrict a request that names no topic or group. */
     public static List<Filter> of(Function<RequestContext, String> tenantOf) {
-        return List.of(
-                Filter.allowClientApis(),
-                new TenantFilter(tenantOf));
+        return List.of(Filter.allowClientApis(), new TenantFilter(tenantOf));
     }
 
     /** Returns the tenant of a client whose certificate has the subject {@code CN=tenant}. */
