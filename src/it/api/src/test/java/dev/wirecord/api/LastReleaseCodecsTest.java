@@ -1,5 +1,8 @@
 package dev.wirecord.api;
 
+import java.nio.ByteBuffer;
+import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.codec.CodecRegistry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.net.URLClassLoader;
@@ -27,6 +30,21 @@ class LastReleaseCodecsTest {
                     new ReleasedNamesTest())) {
                 fixture.assertCodecsMatchFiles(loader);
             }
+        }
+    }
+
+    @Test
+    void readAValueWithATypeId() throws Exception {
+        byte[] stored = new StoredValue(Compilation.RELEASED.resolve("names"), "sent", "ParcelEvent", 1).bytes();
+        // The event is sealed, so its own tag section is the last byte.
+        byte[] withId = ByteBuffer.allocate(stored.length + 6)
+                .put(stored, 0, stored.length - 1)
+                .put(HexFormat.of().parseHex("01570437d83150"))
+                .array();
+        try (URLClassLoader loader = Compilation.loader(JAR)) {
+            MessageCodec<?> codec = CodecRegistry.load(loader).codec("ParcelEvent");
+
+            assertEquals(codec.decodeWithVersion(stored), codec.decodeWithVersion(withId));
         }
     }
 

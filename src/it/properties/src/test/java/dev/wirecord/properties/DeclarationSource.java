@@ -42,6 +42,7 @@ final class DeclarationSource {
     enum Identity {
         POSITION,
         FIELD_NAME,
+        FIELD_NAME_WITHOUT_TYPE_ID,
         FIELD_AND_CASE_NAME
     }
 
@@ -177,7 +178,7 @@ final class DeclarationSource {
                     .collect(Collectors.joining(
                             ", ",
                             "@KafkaEvent(" + versions.replace("versions = \"1\", ", "") + "adapters = {",
-                            "}" + draft + (identity == Identity.POSITION ? "" : ", byName = true") + ")\n"));
+                            "}" + draft + (identity == Identity.POSITION ? "" : ", byName = true") + (identity == Identity.FIELD_NAME_WITHOUT_TYPE_ID ? ", typeId = false" : "") + ")\n"));
         }
         return "@KafkaMessage(type = MessageType.%s, versions = \"%s\", flexible = \"%s\"%s)\n"
                 .formatted(
