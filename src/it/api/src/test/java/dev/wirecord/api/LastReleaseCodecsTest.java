@@ -1,11 +1,11 @@
 package dev.wirecord.api;
 
-import java.nio.ByteBuffer;
-import dev.wirecord.codec.MessageCodec;
-import dev.wirecord.codec.CodecRegistry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.codec.MessageCodec;
 import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;

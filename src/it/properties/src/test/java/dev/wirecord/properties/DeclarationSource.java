@@ -178,7 +178,9 @@ final class DeclarationSource {
                     .collect(Collectors.joining(
                             ", ",
                             "@KafkaEvent(" + versions.replace("versions = \"1\", ", "") + "adapters = {",
-                            "}" + draft + (identity == Identity.POSITION ? "" : ", byName = true") + (identity == Identity.FIELD_NAME_WITHOUT_TYPE_ID ? ", typeId = false" : "") + ")\n"));
+                            "}" + draft + (identity == Identity.POSITION ? "" : ", byName = true")
+                                    + (identity == Identity.FIELD_NAME_WITHOUT_TYPE_ID ? ", typeId = false" : "")
+                                    + ")\n"));
         }
         return "@KafkaMessage(type = MessageType.%s, versions = \"%s\", flexible = \"%s\"%s)\n"
                 .formatted(
