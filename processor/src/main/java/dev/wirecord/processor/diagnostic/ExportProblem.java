@@ -11,7 +11,7 @@ public enum ExportProblem implements ProblemType {
     EXPORT_IMPORTED(
             "The export directory %s is also an input of @KafkaSchemas. Pass another directory to `-Awirecord.export`."),
     EXPORT_NAME_TAKEN(
-            "%s and %s would both be exported to %s, ignoring case. Set a different `name` in the annotation of the newer one."),
+            "%s and %s would both be exported to %s, ignoring case. Set a different `name` in the annotation of the newer one.%s"),
     EXPORT_OVERWRITE(
             "%s in %s was not written by the export, or was edited since. Delete the file, or pass another directory to `-Awirecord.export`."),
     EXPORT_SKIPPED(

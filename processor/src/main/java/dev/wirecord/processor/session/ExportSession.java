@@ -2,6 +2,7 @@ package dev.wirecord.processor.session;
 
 import dev.wirecord.annotation.KafkaSchemas;
 import dev.wirecord.explain.SchemaPrinter;
+import dev.wirecord.logical.TypeIds;
 import dev.wirecord.processor.compilation.ClassOutput;
 import dev.wirecord.processor.compilation.Compilation;
 import dev.wirecord.processor.compilation.CompiledTypes;
@@ -137,7 +138,18 @@ public final class ExportSession {
             SourceAnchor anchor = SourceAnchor.at(message.type());
             ListedMessage other = byFile.putIfAbsent(file, message);
             if (other != null) {
-                diagnostics.report(anchor, ExportProblem.EXPORT_NAME_TAKEN, other.type(), message.type(), file);
+                // The lock rejects another name for an event that keeps its id.
+                boolean hasTypeId = TypeIds.of(other.model().schema()).isPresent()
+                        || TypeIds.of(message.model().schema()).isPresent();
+                diagnostics.report(
+                        anchor,
+                        ExportProblem.EXPORT_NAME_TAKEN,
+                        other.type(),
+                        message.type(),
+                        file,
+                        hasTypeId
+                                ? " If it is locked with a type id, also write `typeId = false`, because its stored values have the id of the old name."
+                                : "");
             } else if (!directory.add(
                     file,
                     message.type().toString(),

@@ -128,6 +128,22 @@ class TypeIdTest extends AdviceFixture {
     }
 
     @Test
+    void aLockedEventWhoseExportedNameIsTakenStillReadsItsValuesAfterTheAdvice() throws Exception {
+        JavaFileObject namesake = source("mail.Order", "@KafkaEvent(byName = true) public record Order(int count) {}");
+        String export = "-Awirecord.export=" + folder.resolve("schemas");
+        compile(event(""), namesake);
+        String error = errors(clean(export).compile(namesake, event(""))).get(0);
+
+        Workspace renamed = clean(export);
+        assertCompiles(
+                renamed,
+                namesake,
+                event(", name = \"Purchase\", "
+                        + Page.matches("also write `([^`]*)`", error).get(0)));
+        assertEquals("Order[id=17]", decode(codec(renamed), WITH_ID));
+    }
+
+    @Test
     void theTagOfARemovedFieldIsNotTakenForTheId() throws Exception {
         String declaration = "@KafkaEvent(byName = true, typeId = %s) public record Order(%s String id) {}";
         compile(source("shop.Order", declaration.formatted(false, "@KafkaField(tag = 87) String note,")));
