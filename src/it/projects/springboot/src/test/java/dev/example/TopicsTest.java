@@ -86,17 +86,17 @@ class TopicsTest {
     }
 
     @Test
-    void withoutTheHeaderTheDeadLetterIsRetried() {
+    void withoutTheHeaderTheTypeIdIdentifiesADeadLetter() {
         start("write", "orders-dlt", NO_HEADER);
 
-        assertInvoiceIsStuck("orders-dlt");
+        assertInvoiceReaches("orders-dlt");
     }
 
     @Test
-    void withoutTheHeaderTheRetryTopicIsNotReached() {
+    void withoutTheHeaderTheTypeIdIdentifiesARetry() {
         start("write", "try-again", COMMON_CLASS, NO_HEADER);
 
-        assertInvoiceIsStuck("try-again");
+        assertInvoiceReaches("try-again");
     }
 
     @Test
@@ -116,14 +116,6 @@ class TopicsTest {
 
         await().atMost(TIMEOUT).until(() -> received().contains(new Received(topic, INVOICE)));
         assertThat(received()).containsOnlyOnce(new Received("invoices", INVOICE));
-    }
-
-    private void assertInvoiceIsStuck(String topic) {
-        send("invoices");
-
-        await().atMost(TIMEOUT).until(() -> received().size() >= 3);
-        assertThat(received()).containsOnly(new Received("invoices", INVOICE));
-        assertThat(kafka.topic(topic).records()).isEmpty();
     }
 
     private void start(String profile, String failures, String... arguments) {

@@ -116,11 +116,13 @@ class WorkerTest {
                 .replace("/etc/kafka/schemas/", "");
         String sink = "name=sink\ntopics=orders,shop.refunds\nconnector.class=" + Bridge.Sink.class.getName();
         String source = "name=source\nerrors.log.enable=true\nconnector.class=" + Bridge.Source.class.getName();
+        // These events are stored by position, so only the type header identifies them.
+        String configs = "value.converter.type.header=true\n" + manual;
         return new Worker(
                 directory,
                 servers,
-                sink + "\nvalue.converter.schemas.enable=false\n" + manual,
-                source + "\n" + manual.replace("shop.refunds", "shop.refunds-copy"));
+                sink + "\nvalue.converter.schemas.enable=false\n" + configs,
+                source + "\n" + configs.replace("shop.refunds", "shop.refunds-copy"));
     }
 
     private void createTopics(String... names) throws Exception {
