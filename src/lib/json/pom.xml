@@ -24,6 +24,11 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- Reads byte order marks. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- Only its own module needs Jackson 3, and only Jackson 3 loads that. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>

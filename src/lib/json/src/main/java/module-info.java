@@ -9,6 +9,7 @@ module dev.wirecord.json {
 
     requires transitive dev.wirecord.runtime;
     requires com.fasterxml.jackson.databind;
+    requires org.apache.commons.io;
     requires static org.jspecify;
     requires static tools.jackson.databind;
 

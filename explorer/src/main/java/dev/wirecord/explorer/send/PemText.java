@@ -1,7 +1,7 @@
 package dev.wirecord.explorer.send;
 
 import dev.wirecord.explorer.input.InputException;
-import dev.wirecord.explorer.input.SavedText;
+import dev.wirecord.json.internal.FileText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,10 +35,10 @@ final class PemText {
 
     /** Reads a file that may be PEM. For a binary key store, the result has no {@link #BEGIN}. */
     static String read(Path file) throws IOException {
-        String text = SavedText.lenient(Files.readAllBytes(file));
+        String text = FileText.lenient(Files.readAllBytes(file));
         if (!text.contains(BEGIN) && text.replace("\0", "").contains(BEGIN)) {
             throw new InputException(
-                    file + " has zero bytes, as in UTF-16 without a byte order mark. " + SavedText.ADVICE);
+                    file + " has zero bytes, as in UTF-16 without a byte order mark. " + FileText.ADVICE);
         }
         return text;
     }

@@ -1,7 +1,8 @@
 package dev.wirecord.explorer.storage;
 
+import dev.wirecord.json.internal.FileText;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -38,8 +39,9 @@ record Partition(String topic, int number) {
     /** Reads the topic id from the {@code partition.metadata} next to a segment. */
     static Optional<String> topicId(Path segment) {
         Properties metadata = new Properties();
-        try (InputStream in = Files.newInputStream(segment.resolveSibling("partition.metadata"))) {
-            metadata.load(in);
+        try {
+            byte[] file = Files.readAllBytes(segment.resolveSibling("partition.metadata"));
+            metadata.load(new StringReader(FileText.lenient(file)));
             return Optional.ofNullable(metadata.getProperty("topic_id"));
         } catch (IOException | IllegalArgumentException e) {
             // The file is optional, and the topic can still be matched by name.

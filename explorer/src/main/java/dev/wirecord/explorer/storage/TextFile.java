@@ -3,8 +3,8 @@ package dev.wirecord.explorer.storage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.wirecord.explorer.input.SavedText;
 import dev.wirecord.explorer.json.JsonSign;
+import dev.wirecord.json.internal.FileText;
 import dev.wirecord.json.internal.JsonTextException;
 import dev.wirecord.json.internal.JsonTexts;
 import dev.wirecord.json.internal.VisibleText;
@@ -76,7 +76,7 @@ enum TextFile {
 
     /** Shows what the file says. */
     void list(Path file, Report report) throws IOException {
-        String text = SavedText.lenient(Files.readAllBytes(file));
+        String text = FileText.lenient(Files.readAllBytes(file));
         if (columns.isEmpty()) {
             members(text, report);
         } else {

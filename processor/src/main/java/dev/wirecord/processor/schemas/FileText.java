@@ -1,14 +1,18 @@
 package dev.wirecord.processor.schemas;
 
-import com.fasterxml.jackson.core.JsonEncoding;
-import com.fasterxml.jackson.core.io.ContentReference;
-import com.fasterxml.jackson.core.io.IOContext;
-import com.fasterxml.jackson.core.json.ByteSourceJsonBootstrapper;
-import com.fasterxml.jackson.core.util.BufferRecycler;
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
+import java.util.Objects;
 import java.util.Optional;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Decodes the files that users keep, such as schemas and locks. Editors and shells may have added a byte order mark. */
 public final class FileText {
@@ -18,25 +22,17 @@ public final class FileText {
 
     private FileText() {}
 
-    /** Returns the text of a file in UTF-8, or in UTF-16 with a byte order mark; empty for any other file. */
-    @SuppressWarnings(
-            "deprecation") // build tools may choose an older Jackson, which has no newer constructor of IOContext
+    /** Returns the text of a file in UTF-8, or in the encoding that its byte order mark names; empty for any other file. */
+    @SuppressWarnings("deprecation") // the builder needs Commons IO 2.12, and another processor may bring an older one
     public static Optional<String> decode(byte[] file) {
-        // Jackson looks for a mark only if it has four bytes.
-        byte[] start = {' ', ' ', ' ', ' '};
-        System.arraycopy(file, 0, start, 0, Math.min(file.length, start.length));
-        IOContext context = new IOContext(new BufferRecycler(), ContentReference.unknown(), false);
-        try {
-            JsonEncoding encoding = new ByteSourceJsonBootstrapper(context, start, 0, start.length).detectEncoding();
-            String text = Charset.forName(encoding.getJavaName())
+        try (BOMInputStream in =
+                new BOMInputStream(new ByteArrayInputStream(file), UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)) {
+            String text = Charset.forName(Objects.requireNonNullElse(in.getBOMCharsetName(), "UTF-8"))
                     .newDecoder()
-                    .decode(ByteBuffer.wrap(file))
+                    .decode(ByteBuffer.wrap(in.readAllBytes()))
                     .toString();
-            if (text.startsWith("\ufeff")) {
-                return Optional.of(text.substring(1));
-            }
-            // Any other encoding without a mark is only Jackson's guess.
-            return encoding == JsonEncoding.UTF8 ? Optional.of(text) : Optional.empty();
+            // UTF-16 without a mark is often valid UTF-8, but then has zero bytes.
+            return text.contains("\0") ? Optional.empty() : Optional.of(text);
         } catch (IOException e) {
             return Optional.empty();
         }

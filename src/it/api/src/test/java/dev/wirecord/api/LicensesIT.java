@@ -90,7 +90,7 @@ class LicensesIT {
             // Compared by text, because shading merges files of the same name.
             String notices = jar.stream()
                     .map(ZipEntry::getName)
-                    .filter(name -> name.matches("META-INF/.*(LICENSE|NOTICE)"))
+                    .filter(name -> name.matches("META-INF/.*(LICENSE|NOTICE)(\\.txt)?"))
                     .map(name -> read(jar, name))
                     .collect(Collectors.joining());
             List<String> contents = contents(jar);
@@ -161,6 +161,7 @@ class LicensesIT {
                 .filter(entry -> !entry.isDirectory())
                 .map(entry -> entry.getName().replaceFirst("^META-INF/versions/\\d+/", ""))
                 .map(name -> name.replace("dev/wirecord/console/internal/jackson/", "com/fasterxml/jackson/"))
+                .map(name -> name.replace("dev/wirecord/console/internal/commons/", "org/apache/commons/"))
                 .filter(name -> !name.startsWith("META-INF/"))
                 .toList();
     }

@@ -1,11 +1,14 @@
 package dev.wirecord.api;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.wirecord.explain.SchemaPrinter;
 import dev.wirecord.json.AsJson;
+import dev.wirecord.json.SchemaFiles;
 import dev.wirecord.json.SchemaJson;
 import dev.wirecord.json.WirecordJson;
 import dev.wirecord.kafka.DefaultPrincipalData;
@@ -16,6 +19,7 @@ import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +33,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,6 +50,10 @@ class OldestLibrariesTest {
             SchemaJson bySchema = SchemaJson.of(DefaultPrincipalDataCodec.INSTANCE.schema());
             WirecordJson<DefaultPrincipalData> byClass = WirecordJson.of(DefaultPrincipalData.class);
             return bySchema.fromJson(byClass.toJson(byClass.fromJson(bySchema.toJson(stored), 0), 0), 0);
+        }
+
+        public static byte[] schemaName(byte[] path) {
+            return SchemaFiles.read(Path.of(new String(path, UTF_8))).name().getBytes(UTF_8);
         }
 
         public static byte[] freeFormField(byte[] json) {
@@ -112,6 +121,16 @@ class OldestLibrariesTest {
                         .setName("ann"));
 
         assertArrayEquals(stored, run(method, stored));
+    }
+
+    @Test
+    void readsASchemaFileWithAByteOrderMark(@TempDir Path directory) throws IOException, ReflectiveOperationException {
+        String schema = SchemaPrinter.print(DefaultPrincipalDataCodec.INSTANCE.schema());
+        Path file = Files.writeString(directory.resolve("Principal.json"), schema, UTF_16);
+
+        assertEquals(
+                "DefaultPrincipalData",
+                new String(run("schemaName", file.toString().getBytes(UTF_8)), UTF_8));
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.Logger;
+import org.apache.commons.io.input.BOMInputStream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.connect.errors.DataException;
 import org.junit.jupiter.api.AfterEach;
@@ -140,6 +141,7 @@ class DroppedFieldsWarningTest {
                 ObjectMapper.class,
                 JsonParser.class,
                 JsonProperty.class,
+                BOMInputStream.class,
                 DataException.class,
                 KafkaException.class)) {
             modulePath.add(Path.of(

@@ -1,13 +1,12 @@
 package dev.wirecord.console;
 
+import dev.wirecord.json.internal.FileText;
 import dev.wirecord.json.internal.JsonTextException;
 import dev.wirecord.json.internal.VisibleText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -17,16 +16,17 @@ import org.jspecify.annotations.Nullable;
 /** The records of an input stream, one per line that is not blank. */
 final class InputRecords implements Iterator<ProducerRecord<byte[], byte[]>> {
 
-    private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
-
     private final BufferedReader lines;
     private final LineParser parser;
     private long lineNumber;
     private @Nullable String pending;
 
     InputRecords(InputStream input, LineParser parser) {
-        // Latin-1 keeps the bytes. A UTF-8 reader reads ahead, and would report an invalid byte on an earlier line.
-        this.lines = new BufferedReader(new InputStreamReader(input, StandardCharsets.ISO_8859_1));
+        try {
+            this.lines = new BufferedReader(FileText.reader(input));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to read line 1", e);
+        }
         this.parser = parser;
     }
 
@@ -35,8 +35,7 @@ final class InputRecords implements Iterator<ProducerRecord<byte[], byte[]>> {
         try {
             for (String line; pending == null && (line = lines.readLine()) != null; ) {
                 lineNumber++;
-                String content = line.startsWith(BYTE_ORDER_MARK) ? line.substring(BYTE_ORDER_MARK.length()) : line;
-                pending = content.isBlank() ? null : content;
+                pending = line.isBlank() ? null : line;
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read line " + (lineNumber + 1), e);
@@ -49,11 +48,10 @@ final class InputRecords implements Iterator<ProducerRecord<byte[], byte[]>> {
         if (!hasNext() || pending == null) {
             throw new NoSuchElementException();
         }
-        byte[] line = pending.getBytes(StandardCharsets.ISO_8859_1);
+        String line = pending;
         pending = null;
         try {
-            return parser.parse(TextFormat.decode(line)
-                    .orElseThrow(() -> new IllegalArgumentException("the input must be in UTF-8")));
+            return parser.parse(FileText.requireValid(line));
         } catch (JsonTextException e) {
             // Its position is within the one line that was parsed.
             throw invalid(", column " + e.column() + ": " + e.reason());

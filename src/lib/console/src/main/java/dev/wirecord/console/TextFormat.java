@@ -11,7 +11,7 @@ import java.util.Optional;
 final class TextFormat extends Format {
 
     /** Decodes UTF-8; returns empty if the bytes are invalid. */
-    static Optional<String> decode(byte[] bytes) {
+    private static Optional<String> decode(byte[] bytes) {
         try {
             return Optional.of(StandardCharsets.UTF_8
                     .newDecoder()

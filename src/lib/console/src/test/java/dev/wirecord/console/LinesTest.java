@@ -2,7 +2,7 @@ package dev.wirecord.console;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -241,10 +242,11 @@ class LinesTest {
         assertArrayEquals(key, parse(json("{'key':{'id':7},'value':null}")).key());
     }
 
-    @Test
-    void readsAByteOrderMarkCrlfAndBlankLines() {
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsAByteOrderMarkCrlfAndBlankLines(Charset charset) {
         Iterator<ProducerRecord<byte[], byte[]>> records =
-                read(("\ufeff" + LINE + "\r\n \r\nnull\r\n\r\n").getBytes(UTF_8));
+                read(("\ufeff" + LINE + "\r\n \r\nnull\r\n\r\n").getBytes(charset));
 
         assertArrayEquals(ORDER.bytes(0), records.next().value());
         assertNull(records.next().value());
@@ -282,8 +284,9 @@ class LinesTest {
         Iterator<ProducerRecord<byte[], byte[]>> records = read(("null\n" + LINE).getBytes(ISO_8859_1));
 
         assertNull(records.next().value());
-        assertEquals("Invalid input on line 2: the input must be in UTF-8", failure(records));
-        assertEquals("Invalid input on line 1: the input must be in UTF-8", failure(read(LINE.getBytes(UTF_16))));
+        String reason = ": expected text in UTF-8, or in UTF-16 with a byte order mark. Save the file as UTF-8.";
+        assertEquals("Invalid input on line 2, column " + (LINE.indexOf('\u00eb') + 1) + reason, failure(records));
+        assertEquals("Invalid input on line 1, column 2" + reason, failure(read(LINE.getBytes(UTF_16LE))));
     }
 
     @ParameterizedTest

@@ -36,6 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SchemaFilesTest {
 
+    private static final String OTHER_ENCODING =
+            "expected text in UTF-8, or in UTF-16 with a byte order mark. Save the file as UTF-8.";
+
     private static final String HEAD =
             "{'name': 'M', 'type': 'data', 'validVersions': '0-1', 'flexibleVersions': '1+',\n";
 
@@ -275,19 +278,16 @@ class SchemaFilesTest {
     void reportsTheLineOfAnInvalidByte() throws IOException {
         Path file = Files.writeString(directory.resolve("M.json"), "{\n  // gr\u00fcn\n}", ISO_8859_1);
 
-        assertEquals(
-                file + ", line 2, column 8: invalid byte sequence; save the file as UTF-8",
-                failure(() -> SchemaFiles.read(file)));
+        assertEquals(file + ", line 2, column 8: " + OTHER_ENCODING, failure(() -> SchemaFiles.read(file)));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-    void rejectsUtf16WithoutAByteOrderMark(String charset) throws IOException {
+    @CsvSource({"UTF-16LE, 2", "UTF-16BE, 1"})
+    void rejectsUtf16WithoutAByteOrderMark(String charset, int column) throws IOException {
         Path file = Files.writeString(directory.resolve("M.json"), "{}", Charset.forName(charset));
 
         assertEquals(
-                file + ", line 1, column 1: invalid byte sequence; save the file as UTF-8",
-                failure(() -> SchemaFiles.read(file)));
+                file + ", line 1, column " + column + ": " + OTHER_ENCODING, failure(() -> SchemaFiles.read(file)));
     }
 
     @ParameterizedTest
