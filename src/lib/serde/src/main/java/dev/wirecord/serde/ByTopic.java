@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The codec or encoder for each topic of a client. Thread-safe.
  *
- * <p>The rules for topic names and source headers decide how stored records are read, so they must not change. Where they do not suffice, users enable the {@link TypeHeader}.
+ * <p>The rules for topic names and source headers decide how stored records are read, so they must not select other classes later.
+ * Where they do not suffice, {@link AmbiguousRecords} rejects the record.
  *
  * @param <V> the codec or encoder
  */

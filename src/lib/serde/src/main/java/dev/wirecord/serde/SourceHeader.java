@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A header in which a framework names the topic that it has republished a record from.
- *
- * @param isSmallRye whether SmallRye Reactive Messaging, and so Quarkus, has written it
  */
-record SourceHeader(String topic, boolean isSmallRye) {
+record SourceHeader(String key, String topic) {
 
     // From KafkaDeadLetterQueue and KafkaDelayedRetryTopic, which put a new header before the existing ones.
     private static final Set<String> SMALLRYE = Set.of("dead-letter-topic", "delayed-retry-topic");
@@ -37,7 +35,7 @@ record SourceHeader(String topic, boolean isSmallRye) {
             boolean isSmallRye = SMALLRYE.contains(header.key());
             String topic = isSmallRye || SPRING.contains(header.key()) ? topicName(header) : null;
             if (topic != null) {
-                (isSmallRye ? sources : appended).add(new SourceHeader(topic, isSmallRye));
+                (isSmallRye ? sources : appended).add(new SourceHeader(header.key(), topic));
             }
         }
         Collections.reverse(appended);
@@ -52,9 +50,14 @@ record SourceHeader(String topic, boolean isSmallRye) {
         return value != null && value.length <= MAX_TOPIC_LENGTH ? new String(value, UTF_8) : null;
     }
 
+    /** Returns whether SmallRye Reactive Messaging, and so Quarkus, has written the header. */
+    boolean isSmallRye() {
+        return SMALLRYE.contains(key);
+    }
+
     /** Returns whether a topic has a framework's default name for records with this header. */
     boolean confirms(String destination) {
         return TopicNames.isNamedAfter(destination, topic)
-                || (isSmallRye && TopicNames.isNamedAfterChannel(destination));
+                || (isSmallRye() && TopicNames.isNamedAfterChannel(destination));
     }
 }

@@ -59,6 +59,11 @@ class ShareDeadLettersTest {
     @KafkaEvent(byName = true, typeId = false)
     record Report(String id, Double total) {}
 
+    interface Elsewhere {
+        @KafkaEvent(byName = true, typeId = false)
+        record Invoice(String id, Double total) {}
+    }
+
     private static final String CLASS = "wirecord.value.class";
     private static final String TOPICS = "wirecord.value.topics";
     private static final String TYPE_HEADER = "wirecord.value.type.header";
@@ -159,7 +164,7 @@ class ShareDeadLettersTest {
     @CsvSource({"dlq.reports, false", "dlq.reports, true", "dlq.invoices, false", "reports, false"})
     void eventDerivedFromADeadLetterKeepsItsClass(String output, boolean usesTypeHeader, @TempDir Path state) {
         configs.put(TYPE_HEADER, usesTypeHeader);
-        if (output.startsWith("dlq.") && !usesTypeHeader) {
+        if (!usesTypeHeader) {
             listAsReports(output);
         }
         Properties properties = new Properties();
@@ -189,7 +194,7 @@ class ShareDeadLettersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "reports, other, ''",
+        "monitor-totals-repartition, other, ''",
         "dlq.monitor-store-changelog, other, ''",
         "dlq.billing, wirecord.value.type, Report",
         "dlq.reports_retry_1000, delayed-retry-topic, reports"
@@ -238,13 +243,30 @@ class ShareDeadLettersTest {
         assertEquals(
                 "Failed to deserialize data from topic dlq.all: the record would be read as " + Report.class.getName()
                         + ", but its header __dlq.errors.topic names invoices, whose class is "
-                        + Invoice.class.getName() + ". If dlq.all holds the dead letters of a share group, list all"
+                        + Invoice.class.getName() + ". If dlq.all is a retry or dead letter topic, list all"
                         + " other topics in wirecord.value.topics, and remove wirecord.value.class. Otherwise add"
                         + " dlq.all to wirecord.value.topics",
                 assertThrows(
                                 SerializationException.class,
                                 () -> deserializer.deserialize("dlq.all", rejectedIn("invoices"), REPORT_BYTES))
                         .getMessage());
+    }
+
+    /** The broker config errors.deadletterqueue.topic.name.prefix allows other names. */
+    @Test
+    void aDeadLetterOfAnotherEventIsRejectedInATopicWithAnyName() {
+        assertThrows(
+                SerializationException.class,
+                () -> deserializer().deserialize("failed", rejectedIn("invoices"), INVOICE_BYTES));
+    }
+
+    @Test
+    void aDeadLetterOfAnotherEventWithTheSameNameIsRejected() {
+        configs.put(CLASS, Elsewhere.Invoice.class.getName());
+
+        assertThrows(
+                SerializationException.class,
+                () -> deserializer().deserialize("dlq.all", rejectedIn("invoices"), INVOICE_BYTES));
     }
 
     @Test

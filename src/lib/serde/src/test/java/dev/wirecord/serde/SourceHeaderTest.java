@@ -121,15 +121,74 @@ class SourceHeaderTest {
     @CsvSource({
         "cancellations, dead-letter-topic=invoices",
         "cancellations-dlt, kafka_dlt-original-topic=invoices",
-        "audit, dead-letter-topic=invoices",
-        "audit-dlt, kafka_dlt-original-topic=invoices",
-        "error.reports.v1, x-original-topic=invoices",
+        "audit, dead-letter-topic=cancellations",
+        "audit, dead-letter-topic=unlisted",
+        "audit, dead-letter-topic=invoices wirecord.value.type=Cancelled",
+        "audit-dlt, kafka_dlt-original-topic=audit x-original-topic=invoices",
+        "shop-totals-repartition, kafka_dlt-original-topic=invoices",
+        "shop-totals-changelog, kafka_dlt-original-topic=invoices",
         "invoices_retry_1-dlt, ''"
     })
     void aCopiedHeaderOverridesNoConfig(String topic, String headers) {
         configs.put("wirecord.value.class", Cancelled.class);
 
         assertRoundTrip(topic, headers, CANCELLED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "failed, dead-letter-topic=invoices",
+        "failed, dead-letter-topic=invoices wirecord.value.type=Invoiced",
+        "failed, kafka_dlt-original-topic=invoices-retry-0",
+        "failed, delayed-retry-topic=later_10 delayed-retry-topic=invoices",
+        "audit-dlt, kafka_dlt-original-topic=invoices",
+        "error.reports.v1, x-original-topic=invoices"
+    })
+    void aRecordFromTheTopicOfAnotherEventIsRejectedUntilTheConfigsDecide(String topic, String headers) {
+        byte[] bytes = WirecordSerializer.of(Invoiced.class).serialize(topic, INVOICED);
+        Map<String, Object> withClass = new HashMap<>(configs);
+        withClass.put("wirecord.value.class", Cancelled.class);
+
+        String message = assertThrows(SerializationException.class, () -> read(withClass, topic, headers, bytes))
+                .getMessage();
+
+        assertTrue(message.contains("its header " + headers.substring(0, headers.indexOf('=')) + " names"), message);
+        assertTrue(
+                message.endsWith("If " + topic + " is a retry or dead letter topic, list all other topics in"
+                        + " wirecord.value.topics, and remove wirecord.value.class. Otherwise add " + topic
+                        + " to wirecord.value.topics"),
+                message);
+        assertEquals(INVOICED, read(configs, topic, headers, bytes));
+        withClass.put(
+                "wirecord.value.topics",
+                configs.get("wirecord.value.topics") + ", " + topic + ":" + Cancelled.class.getName());
+        assertEquals(CANCELLED, read(withClass, topic, headers, bytes));
+    }
+
+    @Test
+    void aKeyFromTheTopicOfAnotherKeyIsRejected() {
+        byte[] bytes = write("invoices", "", INVOICED);
+        deserializer.configure(
+                Map.of(
+                        "wirecord.key.class",
+                        Cancelled.class,
+                        "wirecord.key.topics",
+                        "invoices:" + Invoiced.class.getName()),
+                true);
+
+        String message = assertThrows(
+                        SerializationException.class,
+                        () -> deserializer.deserialize("failed", headers("x-original-topic=invoices"), bytes))
+                .getMessage();
+
+        assertTrue(message.contains("in wirecord.key.topics, and remove wirecord.key.class"), message);
+    }
+
+    private static Object read(Map<String, Object> configs, String topic, String headers, byte[] bytes) {
+        try (WirecordDeserializer<Object> reader = new WirecordDeserializer<>()) {
+            reader.configure(configs, false);
+            return reader.deserialize(topic, headers(headers), bytes);
+        }
     }
 
     @ParameterizedTest
@@ -174,7 +233,8 @@ class SourceHeaderTest {
         String longest = "t".repeat(249);
 
         assertEquals(
-                List.of(new SourceHeader(longest, false)), SourceHeader.of(headers("x-original-topic=" + longest)));
+                List.of(new SourceHeader("x-original-topic", longest)),
+                SourceHeader.of(headers("x-original-topic=" + longest)));
         assertEquals(List.of(), SourceHeader.of(headers("x-original-topic=" + longest + "t")));
     }
 }
