@@ -325,6 +325,45 @@ class ProxyUpstreamTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.PRODUCE, ApiKeys.FETCH})
+    void aNewerVersionWhoseResponseHasAddressesNeverReachesTheBroker(int apiKey) throws Exception {
+        byte[] version99 =
+                HexFormat.of().parseHex("0000000b" + "%04x".formatted(apiKey) + "0063" + "00000007" + "ffff00");
+        try (ServerSocket broker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                KafkaProxy proxy = KafkaProxy.to("127.0.0.1:" + broker.getLocalPort());
+                RawClient client = new RawClient(proxy.address())) {
+            client.add(version99).send();
+            broker.setSoTimeout(client.socket().getSoTimeout());
+            try (Socket upstream = broker.accept()) {
+                upstream.setSoTimeout(broker.getSoTimeout());
+
+                assertEquals(-1, upstream.getInputStream().read());
+                assertEquals(List.of(), client.readUntilClosed());
+            }
+        }
+    }
+
+    /** Kafka 4.0 has removed Fetch versions 0 to 3, which older brokers still serve. */
+    @Test
+    void aRemovedVersionIsForwarded() throws Exception {
+        byte[] fetch3 = HexFormat.of().parseHex("0000000a" + "0001" + "0003" + "00000007" + "ffff");
+        byte[] response = HexFormat.of().parseHex("0000000c" + "00000007" + "00000000" + "00000000");
+        try (ServerSocket broker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                KafkaProxy proxy = KafkaProxy.to("127.0.0.1:" + broker.getLocalPort());
+                RawClient client = new RawClient(proxy.address())) {
+            client.add(fetch3).send();
+            broker.setSoTimeout(client.socket().getSoTimeout());
+            try (Socket upstream = broker.accept()) {
+                upstream.setSoTimeout(broker.getSoTimeout());
+                assertArrayEquals(fetch3, upstream.getInputStream().readNBytes(fetch3.length));
+                upstream.getOutputStream().write(response);
+            }
+
+            assertArrayEquals(response, client.read().orElseThrow().array());
+        }
+    }
+
     @Test
     @Tag("broker")
     void aNewerApiVersionsIsNegotiatedDownAndNarrowed() throws Exception {

@@ -4,29 +4,17 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.logical.Layouts;
 import dev.wirecord.net.internal.Catalog;
 import dev.wirecord.net.internal.guard.SchemaCompletion.Match;
-import dev.wirecord.net.internal.limits.SafeLogger;
 import dev.wirecord.schema.FieldSchema;
 import dev.wirecord.schema.ScalarType;
 import dev.wirecord.schema.Versions;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reports the fields that a guard finds in Kafka's record, but not in a user's. Thread-safe. */
 final class GuardGaps {
-
-    /** Static, because a program may create a chain for each connection. */
-    private static final ClassValue<Set<String>> CHECKED = new ClassValue<>() {
-        @Override
-        protected Set<String> computeValue(Class<?> record) {
-            return ConcurrentHashMap.newKeySet();
-        }
-    };
 
     /** A field that the guard misses, and the record's field for it if there is one. */
     private record Miss(GuardedField required, Optional<OwnField> own) {}
@@ -42,21 +30,10 @@ final class GuardGaps {
     }
 
     /**
-     * Logs a warning if the guard misses a field, once for each guard and record.
+     * Returns what the guard misses in a record, and how to correct that.
      *
      * @param read the codec whose schema the guard reads, which is either the completed one or the record's own
      */
-    static void warn(Guard guard, CompletedCodec<?> codec, MessageCodec<?> read) {
-        GuardGaps gaps = new GuardGaps(guard, codec, read);
-        // With the message name, because the codecs of the command's schema files all have one record class.
-        String key = guard + " " + gaps.isCompleted() + " " + codec.name();
-        List<Miss> misses = CHECKED.get(codec.recordType()).add(key) ? gaps.misses() : List.of();
-        if (!misses.isEmpty()) {
-            SafeLogger.of(GuardGaps.class).log(Level.WARNING, gaps.text(misses));
-        }
-    }
-
-    /** Returns what the guard misses in a record, and how to correct that. */
     static Optional<String> describe(Guard guard, CompletedCodec<?> codec, MessageCodec<?> read) {
         GuardGaps gaps = new GuardGaps(guard, codec, read);
         return Optional.of(gaps.misses()).filter(misses -> !misses.isEmpty()).map(gaps::text);

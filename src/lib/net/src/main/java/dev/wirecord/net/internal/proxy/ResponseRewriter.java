@@ -93,10 +93,11 @@ final class ResponseRewriter {
     Optional<ByteBuffer> stream(PipelineRequest request, FrameInput frames, OutputStream client) throws IOException {
         int size = Integer.BYTES + frames.size();
         ByteBuffer copy = size <= MAX_KEPT_BYTES && dispatcher.log().keepsHistory() ? ByteBuffer.allocate(size) : null;
+        // Before the first byte, because this refuses a record in which the addresses cannot be found.
+        CodecRegistry schemas = dispatcher.guards().forAddresses(request.id());
         StreamedFrame frame = frames.passTo(client, copy);
         if (request.id().apiKey() == ApiKeys.FETCH) {
             try {
-                CodecRegistry schemas = dispatcher.guards().forAddresses(request.id());
                 StreamedFetch.pass(
                         schemas.response(ApiKeys.FETCH).schema(), request.id().apiVersion(), frame);
             } catch (KafkaCodecException e) {
