@@ -47,8 +47,7 @@ import picocli.CommandLine.Spec;
             "  wirecord encode Heartbeat --frame -f heartbeat.json -o request.bin",
             "  wirecord decode -f request.bin | wirecord encode Heartbeat --version 3",
             "  wirecord encode Order --schemas schemas --prefixed --delimiter @END@ \\",
-            "      -f orders.jsonl | kcat -P -b localhost:9092 -t orders -D @END@ \\",
-            "      -H wirecord.value.type=Order"
+            "      -f orders.jsonl | kcat -P -b localhost:9092 -t orders -D @END@"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {ExitCodes.SOUND_HELP, ExitCodes.WRONG_HELP, ExitCodes.USAGE_HELP})

@@ -4,7 +4,7 @@ import dev.wirecord.annotation.KafkaEvent;
 import io.micronaut.serde.annotation.Serdeable;
 
 @Serdeable
-@KafkaEvent
+@KafkaEvent(byName = true)
 public record Order(String id, Status status, int quantity) {
 
     public enum Status {

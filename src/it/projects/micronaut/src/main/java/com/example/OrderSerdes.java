@@ -17,7 +17,7 @@ record OrderSerdes(JsonSerdeRegistry json) implements SerdeRegistry {
             return null;
         }
         return Serdes.serdeFrom(
-                WirecordSerde.of(type).withTypeHeader().serializer(), // Until step 3: json.getSerializer(type)
+                WirecordSerde.of(type).serializer(), // Until step 3: json.getSerializer(type)
                 WirecordDeserializer.of(type).withFallback(FallbackFormat.JSON, json.getDeserializer(type)));
     }
 

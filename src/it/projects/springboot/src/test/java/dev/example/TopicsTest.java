@@ -33,7 +33,7 @@ class TopicsTest {
     private static final Invoice INVOICE = new Invoice(new UUID(0, 17), "due 19.90");
     private static final String COMMON_CLASS =
             "--spring.kafka.properties.wirecord.value.class=" + OrderEvent.class.getName();
-    private static final String NO_HEADER = "--spring.kafka.properties.wirecord.value.type.header=false";
+    private static final String HEADER = "--spring.kafka.properties.wirecord.value.type.header=true";
 
     private record Received(String topic, Object value) {}
 
@@ -86,15 +86,15 @@ class TopicsTest {
     }
 
     @Test
-    void withoutTheHeaderTheTypeIdIdentifiesADeadLetter() {
-        start("write", "orders-dlt", NO_HEADER);
+    void theTypeHeaderIdentifiesADeadLetterToo() {
+        start("write", "orders-dlt", HEADER);
 
         assertInvoiceReaches("orders-dlt");
     }
 
     @Test
-    void withoutTheHeaderTheTypeIdIdentifiesARetry() {
-        start("write", "try-again", COMMON_CLASS, NO_HEADER);
+    void theTypeHeaderIdentifiesARetryToo() {
+        start("write", "try-again", COMMON_CLASS, HEADER);
 
         assertInvoiceReaches("try-again");
     }

@@ -59,8 +59,10 @@ class EmptyValuesTest {
         byte[] wirecord = WirecordSerializer.of(Cart.class).serialize("carts", cart);
         byte[] json = "{\"customer\":\"ann\",\"items\":[]}".getBytes(UTF_8);
         Headers otherEvent = new RecordHeaders().add("wirecord.value.type", "Order".getBytes(UTF_8));
+        Map<String, Object> configs = MigrationPageTest.step2Configs();
+        configs.put("wirecord.value.type.header", true);
         try (Deserializer<Cart> wrapper = new EmptyAsNull<>()) {
-            wrapper.configure(MigrationPageTest.step2Configs(), false);
+            wrapper.configure(configs, false);
 
             assertNull(wrapper.deserialize("carts", null));
             assertNull(wrapper.deserialize("carts", new byte[0]));

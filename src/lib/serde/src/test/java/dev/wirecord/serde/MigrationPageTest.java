@@ -37,10 +37,10 @@ import tools.jackson.databind.json.JsonMapper;
 /** Checks what the guide's migration states outside Spring Boot; the project src/it/projects/springboot follows its steps. */
 class MigrationPageTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = true)
     record Cart(String customer, List<String> items) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = true)
     record Invoice(String customer) {}
 
     /** Stands for a class that Avro has generated. */
@@ -64,8 +64,7 @@ class MigrationPageTest {
                 WirecordDeserializer.of(Cart.class).withFallback(FallbackFormat.JSON, jsonDeserializer);
 
         Serde<Cart> step2 = Serdes.serdeFrom(jsonSerializer, both);
-        Serde<Cart> step3 =
-                Serdes.serdeFrom(WirecordSerde.of(Cart.class).withTypeHeader().serializer(), both);
+        Serde<Cart> step3 = Serdes.serdeFrom(WirecordSerde.of(Cart.class).serializer(), both);
         // end::manual[]
         readsBoth = step2;
         writesWirecord = step3;
