@@ -79,7 +79,8 @@ class CopiesTest extends CopyFixture {
 
         assertCompiles(
                 consumer,
-                view("record View(String status, Long count, @SuppressWarnings(\"wirecord\") String later) {}"));
+                view("@SuppressWarnings(\"wirecord\") record View(String status, Long count,"
+                        + " @SuppressWarnings(\"wirecord\") String later) {}"));
 
         var copy = codec(consumer.classLoader(), "consumer.View");
         byte[] bytes = codec(writer, "producer.Event").at(1).encode(event);
@@ -199,8 +200,8 @@ class CopiesTest extends CopyFixture {
     @Test
     void anIncrementalBuildKeepsAllowingASuppressedMember() throws IOException {
         produce("record Event(Line line) { record Line(String item) {} }");
-        JavaFileObject line =
-                file("consumer.Line", "public record Line(@SuppressWarnings(\"wirecord\") String later) {}");
+        JavaFileObject line = file(
+                "consumer.Line", "public record Line(String item, @SuppressWarnings(\"wirecord\") String later) {}");
         Workspace consumer = consumer();
         assertCompiles(consumer, view("record View(Line line) {}"), line);
 
@@ -250,10 +251,12 @@ class CopiesTest extends CopyFixture {
     @Test
     void theLockStillDefendsAFieldThatTheOriginalLacks() throws IOException {
         produce("record Event(String id) {}");
-        assertCompiles(consumer(), view("record View(@SuppressWarnings(\"wirecord\") Long later) {}"));
+        assertCompiles(consumer(), view("record View(String id, @SuppressWarnings(\"wirecord\") Long later) {}"));
 
         assertRejected(
-                "[LockFieldChanged]", consumer(), view("record View(@SuppressWarnings(\"wirecord\") Double later) {}"));
+                "[LockFieldChanged]",
+                consumer(),
+                view("record View(String id, @SuppressWarnings(\"wirecord\") Double later) {}"));
     }
 
     @Test
@@ -270,9 +273,13 @@ class CopiesTest extends CopyFixture {
         assertEquals(exported, SchemaPrinter.print(schema));
         assertFalse(exported.contains("// [wirecord: attributes"), exported);
         assertOne("[CopyType] discount is double", check("record View(Double discount) {}"));
-        assertOne("[CopyFieldRemoved] count", check("record View(List<L> lines) { record L(int count) {} }"));
+        assertOne(
+                "[CopyFieldRemoved] count",
+                check("record View(List<L> lines) { record L(String item, int count) {} }"));
         Files.delete(lock());
-        assertOne("[CopyFieldRemoved] gift", check("record View(L gift) { record L(int count) {} }"));
+        assertOne(
+                "[CopyFieldRemoved] gift",
+                check("record View(L gift, TaggedFields unknown) { record L(int count) {} }"));
     }
 
     @Test

@@ -108,6 +108,6 @@ class CopyNotesTest extends CopyFixture {
                         codec(importer.classLoader(), "imported.Event").schema().about()));
         // Earlier releases exported the schema of the codec.
         Files.writeString(file, printed);
-        assertEquals(List.of(), check("record View(long limit, int count) {}"));
+        assertEquals(List.of(), check("record View(long limit, int count, TaggedFields unknown) {}"));
     }
 }

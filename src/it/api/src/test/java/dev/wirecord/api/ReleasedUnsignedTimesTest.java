@@ -45,6 +45,8 @@ class ReleasedUnsignedTimesTest {
     private static final Path NARROW = Compilation.RELEASED.resolve("unsigned-narrow");
     private static final Path RETIRED = Compilation.RELEASED.resolve("unsigned-retired");
     private static final String PACKAGE = "org.example.delivery.";
+    private static final String COPY = "public record VisitView";
+    private static final String SUPPRESSED = "@SuppressWarnings(\"wirecord\") ";
     private static final String DUE = "@KafkaField(type = WireType.UINT16) LocalDate due";
 
     /** The Kafka type of each {@code Value} in the corrected lock, by block. */
@@ -183,7 +185,7 @@ class ReleasedUnsignedTimesTest {
                 import dev.wirecord.annotation.*;
 
                 @KafkaEvent(byName = true, copyOf = "Visit.json")
-                record VisitView() {
+                record VisitView(dev.wirecord.type.TaggedFields unknown) {
                     @KafkaRetired record Retired(@KafkaField(type = WireType.UINT32) java.time.LocalTime at) {}
                 }
                 """);
@@ -205,6 +207,9 @@ class ReleasedUnsignedTimesTest {
     @Tag("slow")
     void aCopyWithoutTheWrapperOfTheOriginalGetsANote() throws IOException {
         Project project = new Project(WIDE);
+        // The annotation would silence the note.
+        project.edit("VisitView", SUPPRESSED, "");
+        project.edit("VisitView", "LocalDate moved", "LocalDate moved, dev.wirecord.type.TaggedFields unknown");
         assertFalse(project.check().contains("[CopyUnsignedTime]"));
         Files.delete(project.lock);
         project.edit("VisitView", "Day booked", "LocalDate booked");
@@ -483,7 +488,9 @@ class ReleasedUnsignedTimesTest {
 
         Project(Path release) throws IOException {
             for (Path file : Compilation.sources(release.resolve("src/org/example/delivery"), sources)) {
-                Files.writeString(file, ReleasedValuesContract.withoutTypeId(Files.readString(file)));
+                // The changelog's step for a copy that omits a field. The other one would change the released lock.
+                String source = Files.readString(file).replace(COPY, SUPPRESSED + COPY);
+                Files.writeString(file, ReleasedValuesContract.withoutTypeId(source));
             }
             Files.copy(release.resolve("wire.lock"), lock);
             Files.copy(lock, base);

@@ -225,7 +225,7 @@ class ShareDeadLettersTest {
         Class<?> copy = Generation.compile(
                 directory.resolve("copy"),
                 "Amount",
-                "@KafkaEvent(byName = true, typeId = false, copyOf = \"Invoice.json\") public record Amount(Long total) {}",
+                "@KafkaEvent(byName = true, typeId = false, copyOf = \"Invoice.json\") public record Amount(Long total, TaggedFields unknown) {}",
                 "-Awirecord.schemas=" + directory);
         configs.put(CLASS, copy);
 

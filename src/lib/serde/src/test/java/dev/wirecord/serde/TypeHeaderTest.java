@@ -194,7 +194,7 @@ class TypeHeaderTest {
                 Generation.compile(
                         directory.resolve("classes"),
                         "Sold",
-                        "@KafkaEvent(byName = true, copyOf = \"Sale.json\") public record Sold(String id) {}",
+                        "@KafkaEvent(byName = true, copyOf = \"Sale.json\") public record Sold(String id, TaggedFields unknown) {}",
                         "-Awirecord.schemas=" + directory));
 
         assertDoesNotThrow(() -> deserializer());
@@ -222,7 +222,7 @@ class TypeHeaderTest {
                 directory.resolve("Payment.json"), SchemaPrinter.print(TypeHeaderTest_PaymentCodec.INSTANCE.schema()));
         Class<?> copy = Generation.compile(directory.resolve("copy"), "Charge", """
                 @KafkaEvent(byName = true, copyOf = "Payment.json")
-                public record Charge(String saleId) {}
+                public record Charge(String saleId, TaggedFields unknown) {}
                 """, "-Awirecord.schemas=" + directory);
         configs.remove("wirecord.value.topics");
         configs.put("wirecord.value.class", copy);
@@ -249,7 +249,8 @@ class TypeHeaderTest {
         Class<?> copy = Generation.compile(
                 directory.resolve("copy"),
                 "Copy",
-                "@KafkaEvent(byName = true, copyOf = \"Delivery.json\") public record Copy" + body,
+                "@SuppressWarnings(\"wirecord\") @KafkaEvent(byName = true, copyOf = \"Delivery.json\")"
+                        + " public record Copy" + body,
                 "-Awirecord.schemas=" + directory);
         configs.remove("wirecord.value.topics");
         configs.put("wirecord.value.class", copy);

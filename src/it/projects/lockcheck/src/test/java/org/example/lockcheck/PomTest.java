@@ -80,7 +80,7 @@ class PomTest {
         shop.write("api/src/main/java/pay/Order.java", """
                 package pay;
                 @dev.wirecord.annotation.KafkaEvent(byName = true, copyOf = "orders/Order.json")
-                record Order(String id) {}
+                record Order(String id, dev.wirecord.type.TaggedFields unknown) {}
                 """);
 
         String classPath = Page.matches("testPath = (.*/api/.*)", shop.succeed("mvn -X test-compile"))
