@@ -38,11 +38,11 @@ final class DroppedFields {
         }
     }
 
-    /** Reports one error at the event, because a nested class may be a class file, which has no {@code @SuppressWarnings}. */
+    /** Reports one error at the event, because a nested class may be a class file, which has no source position. */
     void report(Member event, String file, Diagnostics diagnostics) {
         if (!fields.isEmpty()) {
             int others = fields.size() - 1;
-            diagnostics.reportSuppressible(
+            diagnostics.report(
                     event.anchor(),
                     CopyProblem.COPY_DROPS_FIELDS,
                     event.label(),

@@ -79,8 +79,8 @@ class CopiesTest extends CopyFixture {
 
         assertCompiles(
                 consumer,
-                view("@SuppressWarnings(\"wirecord\") record View(String status, Long count,"
-                        + " @SuppressWarnings(\"wirecord\") String later) {}"));
+                view("record View(String status, Long count, @SuppressWarnings(\"wirecord\") String later) {"
+                        + " @KafkaRetired record Retired(String id) {} }"));
 
         var copy = codec(consumer.classLoader(), "consumer.View");
         byte[] bytes = codec(writer, "producer.Event").at(1).encode(event);

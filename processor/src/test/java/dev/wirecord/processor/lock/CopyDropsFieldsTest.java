@@ -30,6 +30,7 @@ class CopyDropsFieldsTest extends CopyFixture {
     @CsvSource(delimiter = '|', textBlock = """
             record Event(String id, Long total) {} | record View(String id) {} | Event.Total | View
             record Event(String id, Long total) {} | class View { public String id; } | Event.Total | View
+            record Event(String id, Long total) {} | @SuppressWarnings("wirecord") record View(String id) {} | Event.Total | View
             record Event(List<L> l) { record L(int n, int m) {} } | record View(List<R> l, TaggedFields unknown) { record R(int n) {} } | L.M | R
             record Event(Map<String, L> l) { record L(int n, int m) {} } | record View(Map<String, R> l) { record R(int n) {} } | L.M | R
             record Event(String id, L l) { record L(int n, int m) {} } | record View(R l) { record R(int n) {} } | Event.Id and 1 more | View and R
@@ -51,7 +52,6 @@ class CopyDropsFieldsTest extends CopyFixture {
             record Event(String id, BigDecimal total, Instant at) {} | record View(Instant at, BigDecimal total, String id) {}
             record Event(String id, L l) { record L(int n) {} } | record View(String id, TaggedFields unknown) {}
             record Event(String id, Long total) {} | class View { public String id; public TaggedFields unknown; }
-            record Event(String id, Long total) {} | @SuppressWarnings("wirecord") record View(String id) {}
             record Event(String id, Long total) {} | record View(String id) { @KafkaRetired record Retired(Long total) {} }
             record Event(String id) { @KafkaRetired record Retired(Long total) {} } | record View(String id) {}
             sealed interface Event { record A() implements Event {} record B(int n) implements Event {} } | sealed interface View { record A() implements View {} @KafkaUnknown record Other(TaggedFields all) implements View {} }
@@ -60,6 +60,18 @@ class CopyDropsFieldsTest extends CopyFixture {
         produce(original);
 
         assertEquals(List.of(), check(copy));
+    }
+
+    @Test
+    void aKotlinClassGetsTheErrorToo() throws IOException {
+        produce(DELIVERY);
+
+        String log = consumer()
+                .compile(
+                        view("@kotlin.Metadata record View(String id) {}"),
+                        file("kotlin.Metadata", "public @interface Metadata {}"));
+
+        assertTrue(log.contains("error: [CopyDropsFields]"), log);
     }
 
     @Test
@@ -89,9 +101,10 @@ class CopyDropsFieldsTest extends CopyFixture {
     @Test
     void anIncrementalBuildKeepsTheStatedLossOfANestedClass() throws IOException {
         produce(DELIVERY);
-        var copy = view("@SuppressWarnings(\"wirecord\") record View(String id, Place place) {}");
+        var copy = view("record View(String id, Place place) {}");
         Workspace consumer = consumer();
-        assertCompiles(consumer, copy, file("consumer.Place", "public record Place(String city) {}"));
+        String place = "public record Place(String city) { @KafkaRetired record Retired(String street) {} }";
+        assertCompiles(consumer, copy, file("consumer.Place", place));
 
         assertEquals(List.of(), diagnostics(consumer.compile(copy)));
     }

@@ -45,8 +45,6 @@ class ReleasedUnsignedTimesTest {
     private static final Path NARROW = Compilation.RELEASED.resolve("unsigned-narrow");
     private static final Path RETIRED = Compilation.RELEASED.resolve("unsigned-retired");
     private static final String PACKAGE = "org.example.delivery.";
-    private static final String COPY = "public record VisitView";
-    private static final String SUPPRESSED = "@SuppressWarnings(\"wirecord\") ";
     private static final String DUE = "@KafkaField(type = WireType.UINT16) LocalDate due";
 
     /** The Kafka type of each {@code Value} in the corrected lock, by block. */
@@ -153,11 +151,27 @@ class ReleasedUnsignedTimesTest {
 
     @Test
     @Tag("slow")
+    void theReleasedCopyKeepsAStoredValueOnceItHasTaggedFields() throws Exception {
+        Project project = new Project(WIDE);
+        project.schemas = WIDE.resolve("schemas").toAbsolutePath();
+        assertError("[CopyDropsFields]", project.errors());
+        project.addTaggedFieldsToCopy();
+
+        try (URLClassLoader loader = project.load("-Awirecord.lock.base=" + project.base)) {
+            byte[] visit = stored(WIDE, "visit-v1");
+
+            assertArrayEquals(visit, rewrite(CodecRegistry.codecOf(loader.loadClass(PACKAGE + "VisitView")), visit));
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void aCopyAcceptsTheCorrectedExportWithAndWithoutItsType() throws IOException {
         Project project = new Project(WIDE);
         Path export = directory.resolve("export");
         project.check("-Awirecord.export=" + export);
         project.schemas = export;
+        project.addTaggedFieldsToCopy();
 
         String visit = Files.readString(export.resolve("Visit.json"));
         assertEquals(List.of("int64", "int32", "uint16"), matches("\"Value\", \"type\": \"(\\w+)\"", visit));
@@ -207,9 +221,6 @@ class ReleasedUnsignedTimesTest {
     @Tag("slow")
     void aCopyWithoutTheWrapperOfTheOriginalGetsANote() throws IOException {
         Project project = new Project(WIDE);
-        // The annotation would silence the note.
-        project.edit("VisitView", SUPPRESSED, "");
-        project.edit("VisitView", "LocalDate moved", "LocalDate moved, dev.wirecord.type.TaggedFields unknown");
         assertFalse(project.check().contains("[CopyUnsignedTime]"));
         Files.delete(project.lock);
         project.edit("VisitView", "Day booked", "LocalDate booked");
@@ -449,6 +460,10 @@ class ReleasedUnsignedTimesTest {
         return value;
     }
 
+    private static <T> byte[] rewrite(MessageCodec<T> codec, byte[] stored) {
+        return codec.encodeWithVersion(codec.decodeWithVersion(stored), 1);
+    }
+
     private static byte[] stored(Path release, String name) throws IOException {
         return Files.readAllBytes(release.resolve("values/" + name + ".bin"));
     }
@@ -484,16 +499,24 @@ class ReleasedUnsignedTimesTest {
         private final Path sources = directory.resolve("sources");
         private final Path lock = directory.resolve("wire.lock");
         private final Path base = directory.resolve("base.lock");
-        private Path schemas = WIDE.resolve("schemas").toAbsolutePath();
+        private Path schemas = directory.resolve("schemas");
 
         Project(Path release) throws IOException {
             for (Path file : Compilation.sources(release.resolve("src/org/example/delivery"), sources)) {
-                // The changelog's step for a copy that omits a field. The other one would change the released lock.
-                String source = Files.readString(file).replace(COPY, SUPPRESSED + COPY);
-                Files.writeString(file, ReleasedValuesContract.withoutTypeId(source));
+                Files.writeString(file, ReleasedValuesContract.withoutTypeId(Files.readString(file)));
             }
+            // The copy omits Day. With an export from before that field, it compiles under the released lock.
+            String visit = Files.readString(WIDE.resolve("schemas/Visit.json"));
+            Files.writeString(
+                    Files.createDirectories(schemas).resolve("Visit.json"),
+                    visit.replaceFirst("(?s)\\{ \"name\": \"Day\".*?] },", ""));
             Files.copy(release.resolve("wire.lock"), lock);
             Files.copy(lock, base);
+        }
+
+        /** Applies the changelog's step for a copy that omits a field. */
+        void addTaggedFieldsToCopy() throws IOException {
+            edit("VisitView", "LocalDate moved", "LocalDate moved, dev.wirecord.type.TaggedFields unknown");
         }
 
         void edit(String type, String from, String to) throws IOException {

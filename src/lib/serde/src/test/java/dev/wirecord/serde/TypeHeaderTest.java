@@ -243,14 +243,16 @@ class TypeHeaderTest {
         """)
     void aCopyThatDropsFieldsIsLoggedOnceWhenItIsSerialized(String body, String lossy, @TempDir Path directory)
             throws Exception {
-        Files.writeString(
-                directory.resolve("Delivery.json"),
-                SchemaPrinter.print(TypeHeaderTest_DeliveryCodec.INSTANCE.schema()));
+        // The producer adds the id and the street after the copy has been compiled.
+        Generation.compile(
+                directory.resolve("original"),
+                "Delivery",
+                "@KafkaEvent(byName = true, typeId = false) public record Delivery(Place place) { public record Place(String city) {} }",
+                "-Awirecord.export=" + directory);
         Class<?> copy = Generation.compile(
                 directory.resolve("copy"),
                 "Copy",
-                "@SuppressWarnings(\"wirecord\") @KafkaEvent(byName = true, copyOf = \"Delivery.json\")"
-                        + " public record Copy" + body,
+                "@KafkaEvent(byName = true, copyOf = \"Delivery.json\") public record Copy" + body,
                 "-Awirecord.schemas=" + directory);
         configs.remove("wirecord.value.topics");
         configs.put("wirecord.value.class", copy);
