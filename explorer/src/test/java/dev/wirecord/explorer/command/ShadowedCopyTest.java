@@ -39,8 +39,8 @@ class ShadowedCopyTest {
     @BeforeAll
     static void createProjectsAndLog() throws IOException {
         compile("shop", "", "String orderId, String line2");
-        compile("billing", ", copyOf = \"Order.json\"", "String orderId");
-        compile("audit", ", copyOf = \"Order.json\"", "String orderId");
+        compile("billing", ", copyOf = \"Order.json\"", "String orderId, dev.wirecord.type.TaggedFields unknown");
+        compile("audit", ", copyOf = \"Order.json\"", "String orderId, dev.wirecord.type.TaggedFields unknown");
         compile("restaurant", "", "String dish");
         Header[] headers = {new RecordHeader("wirecord.value.type", "Order".getBytes(UTF_8))};
         SimpleRecord record = new SimpleRecord(1000L, null, HexFormat.of().parseHex(VALUE), headers);
