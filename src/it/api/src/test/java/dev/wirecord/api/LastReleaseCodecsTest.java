@@ -2,10 +2,7 @@ package dev.wirecord.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.codec.MessageCodec;
 import java.net.URLClassLoader;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,24 +24,10 @@ class LastReleaseCodecsTest {
                     new ReleasedRangesTest(),
                     new ReleasedEventsTest(),
                     new ReleasedInheritanceTest(),
-                    new ReleasedNamesTest())) {
+                    new ReleasedNamesTest(),
+                    new ReleasedTypeIdsTest())) {
                 fixture.assertCodecsMatchFiles(loader);
             }
-        }
-    }
-
-    @Test
-    void readAValueWithATypeId() throws Exception {
-        byte[] stored = new StoredValue(Compilation.RELEASED.resolve("names"), "sent", "ParcelEvent", 1).bytes();
-        // The event is sealed, so its own tag section is the last byte.
-        byte[] withId = ByteBuffer.allocate(stored.length + 6)
-                .put(stored, 0, stored.length - 1)
-                .put(HexFormat.of().parseHex("01570437d83150"))
-                .array();
-        try (URLClassLoader loader = Compilation.loader(JAR)) {
-            MessageCodec<?> codec = CodecRegistry.load(loader).codec("ParcelEvent");
-
-            assertEquals(codec.decodeWithVersion(stored), codec.decodeWithVersion(withId));
         }
     }
 

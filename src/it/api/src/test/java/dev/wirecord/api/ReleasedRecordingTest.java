@@ -25,7 +25,7 @@ class ReleasedRecordingTest {
     @Test
     void readsEveryFieldOfEveryExchangeInFormat1() throws IOException {
         List<String> lines = new ArrayList<>();
-        for (Exchange exchange : readAll("format1.bin")) {
+        for (Exchange exchange : readAll(RECORDINGS.resolve("format1.bin"))) {
             lines.addAll(describe(exchange));
         }
 
@@ -35,7 +35,7 @@ class ReleasedRecordingTest {
     @Test
     void readsEveryFieldOfEveryExchangeInFormat2() throws IOException {
         List<String> lines = new ArrayList<>();
-        for (Exchange exchange : readAll("format2.bin")) {
+        for (Exchange exchange : readAll(RECORDINGS.resolve("format2.bin"))) {
             lines.addAll(describe(exchange));
             lines.add("  broker=" + exchange.broker().orElse("none"));
         }
@@ -43,9 +43,9 @@ class ReleasedRecordingTest {
         assertIterableEquals(Files.readAllLines(RECORDINGS.resolve("format2.txt")), lines);
     }
 
-    private static List<Exchange> readAll(String fileName) throws IOException {
+    static List<Exchange> readAll(Path file) throws IOException {
         List<Exchange> exchanges = new ArrayList<>();
-        try (RecordingReader reader = new RecordingReader(Files.newInputStream(RECORDINGS.resolve(fileName)))) {
+        try (RecordingReader reader = new RecordingReader(Files.newInputStream(file))) {
             for (Optional<Exchange> next = reader.next(); next.isPresent(); next = reader.next()) {
                 exchanges.add(next.get());
             }
