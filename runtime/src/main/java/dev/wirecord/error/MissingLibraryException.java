@@ -19,8 +19,19 @@ public final class MissingLibraryException extends KafkaCodecException {
      * @param cause the error from loading it
      */
     public MissingLibraryException(String compression, String artifact, String module, Throwable cause) {
-        super("The library for " + compression + " cannot be loaded. Add the dependency " + artifact
-                + ", and on the module path \"requires " + module + "\"." + describe(cause));
+        this("The library for " + compression + " cannot be loaded. Add the dependency " + artifact
+                + ", and on the module path \"requires " + module + "\".", artifact, cause);
+    }
+
+    /**
+     * Creates an error for a library that is present.
+     *
+     * @param message what has failed, to which the cause is appended
+     * @param artifact group and artifact id of the library, as Maven writes them
+     * @param cause the error from loading it
+     */
+    public MissingLibraryException(String message, String artifact, Throwable cause) {
+        super(message + describe(cause));
         initCause(cause);
         this.artifact = artifact;
     }

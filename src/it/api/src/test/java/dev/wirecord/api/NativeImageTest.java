@@ -39,6 +39,7 @@ class NativeImageTest {
     private static final String SERVICE = "the image builder registers service files and their providers";
     private static final String TWO_CATALOGS = "only the check for two catalogs reads it, which packaging.md excludes";
     private static final String LISTED = "the tests of resources and class names cover what it loads";
+    private static final String EXPLAINS_FAILURE = "it is loaded only to choose the advice of an error";
     private static final String SERIALIZATION =
             "only Java serialization needs it, for which the user supplies metadata";
     private static final String CONFIGURED =
@@ -53,7 +54,9 @@ class NativeImageTest {
 
     private static final Map<String, String> UNLISTED_CLASSES = Map.of(
             "dev.wirecord.kafka.KafkaCodecs", "the name is only compared and printed",
-            "org.xerial.snappy.Snappy", "it is loaded only to let one module read another, and may be missing");
+            "com.github.luben.zstd.Zstd", EXPLAINS_FAILURE,
+            "net.jpountz.lz4.LZ4Factory", EXPLAINS_FAILURE,
+            "org.xerial.snappy.Snappy", "it is loaded only to find its module, and may be missing");
 
     private static final Map<String, String> LOOKUPS = Map.ofEntries(
             entry("CatalogConflict: getResources", TWO_CATALOGS),
@@ -64,6 +67,7 @@ class NativeImageTest {
             entry("DeclaredType: getMethod", "it reads the user's annotations for checks that packaging.md excludes"),
             entry("FactLines: getResourceAsStream", LISTED),
             entry("ListIndex: getMethod", SERIALIZATION),
+            entry("LoadFailures: Class.forName", LISTED),
             entry("NetworkFailures: Class.forName", LISTED),
             entry("NoUpstream: getMethod", "it inspects the user's handlers, which packaging.md describes"),
             entry("ProviderSearch: Class.forName", "it looks for a second runtime, and continues without one"),
