@@ -19,8 +19,11 @@ public final class MissingLibraryException extends KafkaCodecException {
      * @param cause the error from loading it
      */
     public MissingLibraryException(String compression, String artifact, String module, Throwable cause) {
-        this("The library for " + compression + " cannot be loaded. Add the dependency " + artifact
-                + ", and on the module path \"requires " + module + "\".", artifact, cause);
+        this(
+                "The library for " + compression + " cannot be loaded. Add the dependency " + artifact
+                        + ", and on the module path \"requires " + module + "\".",
+                artifact,
+                cause);
     }
 
     /**

@@ -85,9 +85,10 @@ class NativeCodeTest {
         List<String> errors = run(
                 Compression.SNAPPY,
                 SNAPPY_WITH_FALLBACK,
-                List.of("-Dorg.xerial.snappy.purejava=true",
-                "--enable-native-access=ALL-UNNAMED",
-                "--add-opens=java.base/java.nio=ALL-UNNAMED"));
+                List.of(
+                        "-Dorg.xerial.snappy.purejava=true",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--add-opens=java.base/java.nio=ALL-UNNAMED"));
 
         assertEquals(2, errors.size(), errors::toString);
         for (String error : errors) {

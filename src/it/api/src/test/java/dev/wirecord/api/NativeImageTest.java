@@ -53,10 +53,14 @@ class NativeImageTest {
             "META-INF/wirecord/catalog", TWO_CATALOGS);
 
     private static final Map<String, String> UNLISTED_CLASSES = Map.of(
-            "dev.wirecord.kafka.KafkaCodecs", "the name is only compared and printed",
-            "com.github.luben.zstd.Zstd", EXPLAINS_FAILURE,
-            "net.jpountz.lz4.LZ4Factory", EXPLAINS_FAILURE,
-            "org.xerial.snappy.Snappy", "it is loaded only to find its module, and may be missing");
+            "dev.wirecord.kafka.KafkaCodecs",
+            "the name is only compared and printed",
+            "com.github.luben.zstd.Zstd",
+            EXPLAINS_FAILURE,
+            "net.jpountz.lz4.LZ4Factory",
+            EXPLAINS_FAILURE,
+            "org.xerial.snappy.Snappy",
+            "it is loaded only to find its module, and may be missing");
 
     private static final Map<String, String> LOOKUPS = Map.ofEntries(
             entry("CatalogConflict: getResources", TWO_CATALOGS),

@@ -69,8 +69,7 @@ class ReleasedTypeIdsTest extends ReleasedValuesContract {
     void lockRejectsAnotherValueForAMissingField(@TempDir Path project) throws IOException {
         String errors = errorsAfterEdit(project, "Visited.java", "defaultValue = \"1\"", "defaultValue = \"0\"");
 
-        assertTrue(
-                errors.lines().anyMatch(line -> line.contains("error: [Lock") && line.contains("visitors")), errors);
+        assertTrue(errors.lines().anyMatch(line -> line.contains("error: [Lock") && line.contains("visitors")), errors);
     }
 
     @Test
@@ -97,7 +96,7 @@ class ReleasedTypeIdsTest extends ReleasedValuesContract {
         List<Exchange> exchanges = ReleasedRecordingTest.readAll(ROOT.resolve("calls.bin"));
         assertEquals(
                 List.of(18, 1300, 1301, 1300, 1301),
-                exchanges.stream().map(each -> (int) each.id().apiKey()).toList());
+                exchanges.stream().map(each -> each.id().apiKey()).toList());
 
         try (URLClassLoader loader = Compilation.loader(rebuiltClasses)) {
             Frames frames = new Frames(CodecRegistry.load(loader));
