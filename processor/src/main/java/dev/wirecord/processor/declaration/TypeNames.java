@@ -27,7 +27,7 @@ final class TypeNames {
 
     /**
      * Returns the name of any type. Use this instead of {@link TypeName#get(TypeMirror)}, which throws for some unresolved
-     * types: javac 17 calls a missing generic type {@code <any>}.
+     * types: javac can call a missing generic type {@code <any>}.
      */
     static TypeName of(TypeMirror type) {
         // A type variable is the only TypeName that accepts any text.
