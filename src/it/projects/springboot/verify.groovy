@@ -1,6 +1,9 @@
 // The tests ran, and the guide shows their code.
 assert new File(basedir, 'target/surefire-reports/TEST-org.example.OrderListenerTest.xml').text.contains('tests="9"')
 assert new File(basedir, 'target/surefire-reports/TEST-org.example.FaultSweepTest.xml').text.contains('tests="7"')
+// Spring Boot brings JUnit 6, so this project covers the testing modules on that version.
+assert new File(basedir, 'target/surefire-reports/TEST-org.example.FaultSweepTest.xml').text =~ /junit-jupiter-api-6\./
+assert new File(basedir, 'target/surefire-reports/TEST-net.example.RoundTripTest.xml').text.contains('tests="1"')
 // One context for all tests and runs of the application, one for each planted bug, and one with few retries.
 assert (new File(basedir, 'build.log').text =~ /Started \S+ in /).size() == 4
 

@@ -1,6 +1,5 @@
 package com.example;
 
-import dev.wirecord.json.WirecordJackson2Module;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.springframework.boot.SpringApplication;
@@ -31,10 +30,5 @@ public class Billing {
     DefaultErrorHandler unreadableValues(KafkaTemplate<?, ?> template) {
         return new DefaultErrorHandler(new DeadLetterPublishingRecoverer(
                 template, (record, failure) -> new TopicPartition("error.orders.billing", -1)));
-    }
-
-    @Bean
-    WirecordJackson2Module wirecordModule() {
-        return new WirecordJackson2Module();
     }
 }

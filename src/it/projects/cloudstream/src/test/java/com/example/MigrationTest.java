@@ -2,7 +2,6 @@ package com.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.wirecord.net.MockBroker;
 import dev.wirecord.type.OpenEnum;
 import dev.wirecord.type.TaggedFields;
@@ -12,6 +11,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.test.context.DynamicPropertyRegistrar;
+import tools.jackson.databind.ObjectMapper;
 
 @SpringBootTest
 class MigrationTest {

@@ -21,7 +21,7 @@ class FrameworksPageTest {
         "Quarkus, quarkus",
         "Micronaut, micronaut",
         "Spring Cloud Stream, cloudstream",
-        "Spring Boot 3, cloudstream",
+        "Spring Boot 3, springboot3",
         "MapStruct, cloudstream"
     })
     void everyListingIsFromAProjectThatRuns(String heading, String project) throws IOException {
