@@ -14,6 +14,7 @@ import dev.wirecord.record.Records;
 import dev.wirecord.support.JdkCommand;
 import dev.wirecord.support.Page;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,7 @@ class NativeCodeTest {
     @ParameterizedTest
     @CsvSource({"SNAPPY, false", "ZSTD, false", "SNAPPY, true", "ZSTD, true"})
     void theAdvisedOptionEnablesNativeAccess(Compression compression, boolean isModule) throws Exception {
-        Path library = Compilation.location(compression == Compression.SNAPPY ? Snappy.class : Zstd.class);
+        Path library = compression == Compression.SNAPPY ? snappyWithoutFallback() : Compilation.location(Zstd.class);
         List<String> options = new ArrayList<>(List.of(DENY));
         if (isModule) {
             options.addAll(List.of("--module-path=" + library, "--add-modules=ALL-MODULE-PATH"));
@@ -74,8 +75,16 @@ class NativeCodeTest {
         assertEquals(SUCCESS, run(compression, library, options));
     }
 
+    private static Path snappyWithoutFallback() throws IOException {
+        return OldestLibraries.jars().stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("snappy-java"))
+                .findFirst()
+                .orElseThrow();
+    }
+
     @Test
-    void lz4NeedsNoNativeAccess() throws Exception {
+    void lz4AndTheCurrentSnappyNeedNoNativeAccess() throws Exception {
+        assertEquals(SUCCESS, run(Compression.SNAPPY, Compilation.location(Snappy.class), List.of(DENY)));
         assertEquals(SUCCESS, run(Compression.LZ4, Compilation.location(LZ4Factory.class), List.of(DENY)));
     }
 
