@@ -44,7 +44,7 @@ class LockTest {
     private String locked() {
         return Folders.text(lock)
                 .lines()
-                .filter(line -> !line.startsWith("#") && !line.equals("format 3") && !line.startsWith("  hash "))
+                .filter(line -> !line.startsWith("#") && !line.equals("format 5") && !line.startsWith("  hash "))
                 .collect(Collectors.joining("\n"))
                 .strip();
     }

@@ -101,14 +101,6 @@ record LockedMessage(
         return isEvent() != other.isEvent() && (isEvent() ? other : this).api.equals(MessageType.DATA.kafkaName());
     }
 
-    /** Returns the format that a file needs for this block. */
-    int fileFormat() {
-        if (!typeId.equals(LockedTypeId.NONE) || !equals(withoutMissingValues())) {
-            return LockFile.LATEST_FORMAT;
-        }
-        return isByName() ? LockFile.FORMAT_BY_NAME : LockFile.FORMAT;
-    }
-
     /** Returns the block without {@link JavaFacts#missing}, which no lock is required to have. */
     LockedMessage withoutMissingValues() {
         return withFields(LockedField.withFacts(fields, facts -> facts.withMissing("")));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the migration from lock formats 1 and 2 to format 3. */
+/** Tests the migration from lock formats 1 and 2 to format 5. */
 class LockFormatTest extends OrderFixture {
 
     private static final String ORDER = """
@@ -53,7 +53,7 @@ class LockFormatTest extends OrderFixture {
         release(SOURCE);
 
         assertLockContains("""
-                format 3
+                format 5
 
                 shop.Order: data, versions 0, flexible 0+, keeps-tags
                   Labels []string 0+ set
@@ -78,7 +78,7 @@ class LockFormatTest extends OrderFixture {
         assertCompiles(clean(), other);
         // The first hash is that of sha256sum for "{[]int32 0+ -1 none none null  {}}", and must never change.
         assertEquals("""
-                format 3
+                format 5
 
                 shop.Other: data, versions 0, flexible none
                   hash 761a00ed-bb0519de
@@ -104,7 +104,7 @@ class LockFormatTest extends OrderFixture {
     @Test
     void factsWithoutTheFormatLineAreAnError() throws IOException {
         release(SOURCE);
-        Files.writeString(lock(), lockText().replace("format 3\n", ""));
+        Files.writeString(lock(), lockText().replace("format 5\n", ""));
 
         assertRejected("[LockUnreadable]", clean(), SOURCE);
     }
@@ -167,7 +167,7 @@ class LockFormatTest extends OrderFixture {
     @Test
     void aLaterFormatIsAnError() throws IOException {
         release(SOURCE);
-        editLock("format 3\n", "format 6\n");
+        editLock("format 5\n", "format 6\n");
 
         assertRejected("[LockFormat] Line 2 of wire.lock declares format 6", clean(), SOURCE);
     }

@@ -81,7 +81,7 @@ class TypeIdTest extends AdviceFixture {
         Files.writeString(lock(), RELEASED_LOCK);
 
         assertEquals(WITHOUT_ID, write(compile(event(firstAdvice("TypeIdUnstated", clean(), event(""))))));
-        assertTrue(lockText().contains("\nformat 4\n"), lockText());
+        assertEquals(List.of("shop.Order: event-by-name, versions 1, flexible 0+"), blocks());
         assertRejected("[TypeIdUnstated]", clean(), event(""));
     }
 
