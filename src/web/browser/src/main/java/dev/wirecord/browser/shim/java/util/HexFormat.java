@@ -69,6 +69,14 @@ public final class HexFormat {
         return c < 0x80 && Character.digit((char) c, 16) >= 0;
     }
 
+    public static int fromHexDigits(CharSequence text) {
+        int value = 0;
+        for (int i = 0; i < text.length(); i++) {
+            value = (value << 4) | fromHexDigit(text.charAt(i));
+        }
+        return value;
+    }
+
     public static int fromHexDigit(int c) {
         if (!isHexDigit(c)) {
             throw new NumberFormatException("not a hex digit");
