@@ -146,7 +146,7 @@ class LogRecipesTest {
         assertArrayEquals(KEY, (byte[]) call("Offsets", "encodeKey", OffsetCommitKeyCodec.INSTANCE, PARTITION));
         assertEquals(
                 "OffsetCommitKey: unsupported version; the data has version 1 and this reader supports versions 0."
-                        + " Kafka prefixes a coordinator key with its type id (1 for OffsetCommitKey), not with its version:"
+                        + " Kafka prefixes a coordinator key with its record type number (1 for OffsetCommitKey), not with its version:"
                         + " read the int16, and decode the rest with at(0).decode(..)",
                 assertThrows(
                                 UnsupportedVersionException.class,
@@ -157,7 +157,7 @@ class LogRecipesTest {
     @Test
     void keyIsNotWrittenWithItsVersionButStillReadWithIt() {
         assertEquals(
-                "OffsetCommitKey is a coordinator's key, so Kafka would read its version prefix 0 as the type id of another"
+                "OffsetCommitKey is a coordinator's key, so Kafka would read its version prefix 0 as the record type number of another"
                         + " record. For Kafka's own topics, write the int16 1, and then the bytes of at(0).encode(..). For a"
                         + " topic or store that already has such keys with their version, write the int16 0 instead",
                 assertThrows(
@@ -172,7 +172,7 @@ class LogRecipesTest {
         byte[] stored = KEY.clone();
         stored[1] = 0;
         assertEquals(PARTITION, OffsetCommitKeyCodec.INSTANCE.decodeWithVersion(stored));
-        // This record's type id is 0.
+        // This record's record type number is 0.
         var legacy = LegacyOffsetCommitKeyCodec.INSTANCE;
         assertArrayEquals(stored, legacy.encodeWithVersion(legacy.decodeWithVersion(stored), 0));
     }
@@ -199,7 +199,7 @@ class LogRecipesTest {
         assertEquals(
                 "UnfenceBrokerRecord: unsupported version; the data has version 264 and this reader supports versions 0."
                         + " Kafka prefixes a record of the metadata log with three unsigned varints, not with an int16:"
-                        + " the frame version (1), the type id (8 for UnfenceBrokerRecord) and the version."
+                        + " the frame version (1), the record type number (8 for UnfenceBrokerRecord) and the version."
                         + " Read them with ByteReader.readUnsignedVarint(), and the rest with at(version).read(..)",
                 assertThrows(
                                 UnsupportedVersionException.class,

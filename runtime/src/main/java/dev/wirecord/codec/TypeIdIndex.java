@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds stored records by their type id, which is unique only among the records of one type in one package. */
+/** Finds stored records by their record type number, which is unique only among the records of one type in one package. */
 final class TypeIdIndex {
 
     private record Scope(MessageType type, String packageName) {}
@@ -26,14 +26,14 @@ final class TypeIdIndex {
         return entry.recordName().substring(0, Math.max(0, entry.recordName().lastIndexOf('.')));
     }
 
-    /** Returns the only record with that type id, or throws as {@link CodecRegistry#codec(MessageType, int, String)} specifies. */
+    /** Returns the only record with that record type number, or throws as {@link CodecRegistry#codec(MessageType, int, String)} specifies. */
     CodecSlot find(MessageType type, int typeId, String packageName) {
         if (!type.hasApiKey()) {
-            throw new IllegalArgumentException(
-                    "a message of the type " + type + " has no type id; look up its codec by its record or name");
+            throw new IllegalArgumentException("a message of the type " + type
+                    + " has no record type number; look up its codec by its record or name");
         }
         Map<Integer, List<CodecSlot>> byTypeId = scopes.get(new Scope(type, packageName));
-        // A reader may skip unknown type ids, so a wrong package must not look like one.
+        // A reader may skip unknown record type numbers, so a wrong package must not look like one.
         if (byTypeId == null) {
             throw LookupErrors.noRecordsInPackage(type, packageName, packagesWith(type));
         }

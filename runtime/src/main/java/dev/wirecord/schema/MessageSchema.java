@@ -9,7 +9,7 @@ import java.util.Objects;
  *
  * @param name the message's name
  * @param type the kind of message
- * @param apiKey the API key or record type id, or {@link #NO_API_KEY}
+ * @param apiKey the API key or record type number, or {@link #NO_API_KEY}
  * @param versions the versions that can be read and written
  * @param flexible the versions with compact lengths and tag sections (KIP-482)
  * @param listeners who serves a request

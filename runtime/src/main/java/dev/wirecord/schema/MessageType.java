@@ -11,13 +11,13 @@ public enum MessageType {
     RESPONSE("response"),
     /** A request or response header. */
     HEADER("header"),
-    /** A record of KRaft's metadata log; its API key is the record's type id. */
+    /** A record of KRaft's metadata log; its API key is the record type number. */
     METADATA("metadata"),
     /** A message without an API key. */
     DATA("data"),
-    /** The key of a coordinator's record; its API key is the record's type id. */
+    /** The key of a coordinator's record; its API key is the record type number. */
     COORDINATOR_KEY("coordinator-key"),
-    /** The value of a coordinator's record; its API key is the record's type id. */
+    /** The value of a coordinator's record; its API key is the record type number. */
     COORDINATOR_VALUE("coordinator-value");
 
     private final String kafkaName;
@@ -45,7 +45,7 @@ public enum MessageType {
         return kafkaName;
     }
 
-    /** Whether messages of this type must have an API key or type id. */
+    /** Whether messages of this type must have an API key or record type number. */
     public boolean hasApiKey() {
         return this != HEADER && this != DATA;
     }

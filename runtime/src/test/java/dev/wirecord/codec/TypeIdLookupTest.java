@@ -45,7 +45,7 @@ class TypeIdLookupTest {
     void unknownTypeIdIsAnUnknownApi() {
         assertFails(
                 UnknownApiException.class,
-                "no COORDINATOR_KEY record in the package \"java.util\" has the type id 2",
+                "no COORDINATOR_KEY record in the package \"java.util\" has the record type number 2",
                 () -> registry.codec(COORDINATOR_KEY, 2, "java.util"));
     }
 
@@ -63,7 +63,7 @@ class TypeIdLookupTest {
                 () -> registry.codec(METADATA, 1, "java.util"));
         assertFails(
                 IllegalArgumentException.class,
-                "a message of the type DATA has no type id; look up its codec by its record or name",
+                "a message of the type DATA has no record type number; look up its codec by its record or name",
                 () -> registry.codec(DATA, -1, "java.lang"));
     }
 
@@ -73,7 +73,7 @@ class TypeIdLookupTest {
 
         assertFails(
                 DuplicateCodecException.class,
-                "more than one COORDINATOR_KEY record in the package \"java.util\" has the type id 1:"
+                "more than one COORDINATOR_KEY record in the package \"java.util\" has the record type number 1:"
                         + " [java.util.Map, java.util.Set]. Give the records of each log their own package",
                 () -> both.codec(COORDINATOR_KEY, 1, "java.util"));
         assertSame(nestedValue, both.codec(COORDINATOR_VALUE, 1, "java.util"));
@@ -85,7 +85,7 @@ class TypeIdLookupTest {
         assertFails(
                 UnknownApiException.class,
                 start + "coordinator-value. Look up a stored record with codec(type, typeId, packageName);"
-                        + " type id 1 is used by java.util.Map$Entry",
+                        + " record type number 1 is used by java.util.Map$Entry",
                 () -> registry.entry(COORDINATOR_VALUE, 1));
         assertFails(
                 UnknownApiException.class,
