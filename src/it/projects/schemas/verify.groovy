@@ -17,7 +17,3 @@ def expected = new File(basedir, 'expected.txt').readLines()
 assert actual(1) == expected
 assert actual(2) - expected == ['GateLog 1', 'OpenGateResponse 2']
 assert actual(3) - expected == ['OpenGateResponse 2']
-
-// The edit added a field, and the constructor of the released schema stays.
-assert new File(basedir, 'target/generated-sources/annotations/org/example/parking/OpenGateResponse.java').text
-        .contains('public OpenGateResponse(boolean opened, TaggedFields unknownTaggedFields)')

@@ -34,10 +34,9 @@ class LicensesIT {
 
     private static final Path COMMAND = Repository.path("explorer/target/wirecord.jar");
 
-    /** These are not in wirecord.jar, and may be from a later Kafka release than its notices. */
+    /** These are not in wirecord.jar. */
     private static final String PROCESSOR_SCHEMAS = "dev/wirecord/processor/kafka/message/";
 
-    /** The catalogs of later Kafka releases are left out, because they cannot share a class path with the first. */
     private static final List<Path> MODULE_JARS = Page.matches(
                     "<dependency>\\s*<groupId>dev.wirecord</groupId>\\s*<artifactId>(wirecord-[a-z]+)<",
                     Repository.read("src/lib/bom/pom.xml"))

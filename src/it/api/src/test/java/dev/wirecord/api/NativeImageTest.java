@@ -37,7 +37,6 @@ class NativeImageTest {
 
     private static final String LICENSE = "no code reads it";
     private static final String SERVICE = "the image builder registers service files and their providers";
-    private static final String TWO_CATALOGS = "only the check for two catalogs reads it, which packaging.md excludes";
     private static final String LISTED = "the tests of resources and class names cover what it loads";
     private static final String EXPLAINS_FAILURE = "it is loaded only to choose the advice of an error";
     private static final String SERIALIZATION =
@@ -49,8 +48,7 @@ class NativeImageTest {
             "META-INF/NOTICE", LICENSE,
             "META-INF/licenses/re2j/LICENSE", LICENSE,
             "META-INF/services/com.fasterxml.jackson.databind.Module", SERVICE,
-            "META-INF/services/tools.jackson.databind.JacksonModule", SERVICE,
-            "META-INF/wirecord/catalog", TWO_CATALOGS);
+            "META-INF/services/tools.jackson.databind.JacksonModule", SERVICE);
 
     private static final Map<String, String> UNLISTED_CLASSES = Map.of(
             "dev.wirecord.kafka.KafkaCodecs",
@@ -63,7 +61,6 @@ class NativeImageTest {
             "it is loaded only to find its module, and may be missing");
 
     private static final Map<String, String> LOOKUPS = Map.ofEntries(
-            entry("CatalogConflict: getResources", TWO_CATALOGS),
             entry("CodecRegistry: ServiceLoader.load", SERVICE),
             entry("ConfiguredClasses: Class.forName", CONFIGURED),
             entry("ConfiguredClasses: Type.CLASS", CONFIGURED),

@@ -14,11 +14,9 @@ class ApiKeysTest {
     private static final Pattern CONSTANTS = Pattern.compile("(?:    public static final int \\w+ = \\d+;\n)++");
 
     @Test
-    void everyApiOfEveryCatalogHasItsConstant() throws IOException {
+    void everyApiHasItsConstant() throws IOException {
         Map<Integer, String> names = new TreeMap<>();
-        for (Catalog catalog : Catalog.ALL) {
-            catalog.requests().forEach(request -> names.putIfAbsent(request.apiKey(), Catalog.apiName(request)));
-        }
+        Catalog.INSTANCE.requests().forEach(request -> names.put(request.apiKey(), Catalog.apiName(request)));
         String constants = names.entrySet().stream()
                 .map(api -> "    public static final int " + constant(api.getValue()) + " = " + api.getKey() + ";\n")
                 .collect(Collectors.joining());

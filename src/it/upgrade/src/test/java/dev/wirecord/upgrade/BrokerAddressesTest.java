@@ -22,23 +22,19 @@ class BrokerAddressesTest {
     @Test
     void everyAddressIsReplacedOrReviewed() {
         Set<String> kept = new TreeSet<>();
-        for (Catalog catalog : Catalog.ALL) {
-            Set<String> visible = new HashSet<>();
-            BrokerAddresses addresses = new BrokerAddresses(catalog.registry(), broker -> broker.at("proxy", 1));
-            for (MessageCodec<?> request : catalog.requests()) {
-                for (int version : Catalog.each(request.versions())) {
-                    MarkedExchange marked = new MarkedExchange(catalog.registry(), request.apiKey(), version, "");
-                    Exchange exchange = marked.exchange();
-                    visible.addAll(marked.fieldsIn(
-                            exchange.frame(),
-                            addresses.replace(exchange, exchange.answer().orElseThrow())));
-                }
+        Catalog catalog = Catalog.INSTANCE;
+        Set<String> visible = new HashSet<>();
+        BrokerAddresses addresses = new BrokerAddresses(catalog.registry(), broker -> broker.at("proxy", 1));
+        for (MessageCodec<?> request : catalog.requests()) {
+            for (int version : Catalog.each(request.versions())) {
+                MarkedExchange marked = new MarkedExchange(catalog.registry(), request.apiKey(), version, "");
+                Exchange exchange = marked.exchange();
+                visible.addAll(marked.fieldsIn(
+                        exchange.frame(),
+                        addresses.replace(exchange, exchange.answer().orElseThrow())));
             }
-            addressFields(catalog)
-                    .map(CatalogField::key)
-                    .filter(visible::contains)
-                    .forEach(kept::add);
         }
+        addressFields(catalog).map(CatalogField::key).filter(visible::contains).forEach(kept::add);
 
         ReviewedList.named("not-broker-addresses")
                 .assertEqualTo(kept, FILE, "replace these fields if clients connect to them as brokers");
@@ -46,15 +42,14 @@ class BrokerAddressesTest {
 
     @Test
     void everyListedApiHasAnAddress() {
-        Set<Integer> withAddress = Catalog.ALL.stream()
-                .flatMap(BrokerAddressesTest::addressFields)
+        Set<Integer> withAddress = addressFields(Catalog.INSTANCE)
                 .filter(field -> field.message().type() == MessageType.RESPONSE)
                 .map(field -> field.message().apiKey())
                 .collect(Collectors.toSet());
 
         ManualWork.assertNone(
                 FILE,
-                "remove these API keys, whose responses have no address in any catalog",
+                "remove these API keys, whose responses have no address",
                 IntStream.rangeClosed(0, Short.MAX_VALUE)
                         .filter(apiKey -> BrokerAddresses.areIn(apiKey) && !withAddress.contains(apiKey))
                         .mapToObj(Integer::toString)

@@ -10,14 +10,12 @@ import dev.wirecord.schema.Versions;
 import java.util.List;
 
 /**
- * A field of a message in one catalog.
+ * A field of a message in the catalog.
  *
  * @param struct the struct that declares the field
  * @param versions the versions of the message that contain the field; never empty
- * @param component the record and the path of components that lead to the field, which is the same in every catalog
  */
-record CatalogField(
-        MessageSchema message, StructSchema struct, FieldSchema schema, Versions versions, String component) {
+record CatalogField(MessageSchema message, StructSchema struct, FieldSchema schema, Versions versions) {
 
     String name() {
         return schema.name();

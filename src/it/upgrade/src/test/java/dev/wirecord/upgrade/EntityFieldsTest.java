@@ -38,8 +38,7 @@ class EntityFieldsTest {
     }
 
     private static Stream<CatalogField> candidates() {
-        return Catalog.ALL.stream()
-                .flatMap(catalog -> catalog.apiFields().stream())
+        return Catalog.INSTANCE.apiFields().stream()
                 .filter(field -> field.holds(ScalarType.STRING, ScalarType.UUID, ScalarType.BYTES))
                 .filter(field ->
                         !field.name().equals("ErrorMessage") && field.message().apiKey() != ApiKeys.ENVELOPE);

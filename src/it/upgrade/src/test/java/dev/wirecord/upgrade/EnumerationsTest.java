@@ -102,15 +102,15 @@ class EnumerationsTest {
     }
 
     @Test
-    void everyListedFieldIsAnIntegerFieldOfACatalog() {
-        Set<String> existing = Catalog.allFields()
+    void everyListedFieldIsAnIntegerFieldOfTheCatalog() {
+        Set<String> existing = Catalog.INSTANCE.fields().stream()
                 .filter(field -> field.holds(ScalarType.INT8, ScalarType.INT16, ScalarType.INT32))
                 .map(EnumerationsTest::entry)
                 .collect(Collectors.toSet());
 
         ManualWork.assertNone(
                 FILE,
-                "remove these fields, which no catalog has as an integer",
+                "remove these fields, which are not integer fields of the catalog",
                 Enumerations.all().stream()
                         .flatMap(enumeration -> enumeration.fields().stream())
                         .filter(field -> !existing.contains(field))
@@ -120,16 +120,15 @@ class EnumerationsTest {
     /** Nearly every int8 field is an enumeration. A wider one is expected to be if it is listed under another name or message. */
     @Test
     void everyLikelyEnumerationIsListedOrReviewed() {
-        List<CatalogField> listed =
-                Catalog.allFields().filter(EnumerationsTest::isListed).toList();
-        Set<String> components = listed.stream().map(CatalogField::component).collect(Collectors.toSet());
+        List<CatalogField> listed = Catalog.INSTANCE.fields().stream()
+                .filter(EnumerationsTest::isListed)
+                .toList();
         Set<String> names = listed.stream().map(CatalogField::name).collect(Collectors.toSet());
 
         ReviewedList.named("not-enumerations")
                 .assertEqualTo(
-                        Catalog.allFields()
+                        Catalog.INSTANCE.fields().stream()
                                 .filter(field -> field.holds(ScalarType.INT8)
-                                        || components.contains(field.component())
                                         || (field.holds(ScalarType.INT16, ScalarType.INT32)
                                                 && names.contains(field.name())))
                                 .filter(field ->

@@ -26,16 +26,15 @@ class ErrorPlacementTest {
     @Test
     void errorResponsesAreKafkasInEveryVersion() {
         Set<String> found = new TreeSet<>();
-        for (Catalog catalog : Catalog.ALL) {
-            for (MessageCodec<?> request : catalog.requests()) {
-                for (int version : Catalog.each(request.versions().intersect(NewestKafka.versions(request.apiKey())))) {
-                    String api = Catalog.apiName(request);
-                    try {
-                        differences(catalog.registry(), request, version).forEach(path -> found.add(api + " " + path));
-                    } catch (RuntimeException e) {
-                        // Kafka rejects the sample request, or has changed a version that an earlier catalog has.
-                        found.add(api + " v" + version + ":" + e.getClass().getSimpleName());
-                    }
+        Catalog catalog = Catalog.INSTANCE;
+        for (MessageCodec<?> request : catalog.requests()) {
+            for (int version : Catalog.each(request.versions().intersect(NewestKafka.versions(request.apiKey())))) {
+                String api = Catalog.apiName(request);
+                try {
+                    differences(catalog.registry(), request, version).forEach(path -> found.add(api + " " + path));
+                } catch (RuntimeException e) {
+                    // Kafka rejects the sample request.
+                    found.add(api + " v" + version + ":" + e.getClass().getSimpleName());
                 }
             }
         }

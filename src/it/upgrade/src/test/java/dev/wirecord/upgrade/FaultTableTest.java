@@ -17,8 +17,7 @@ class FaultTableTest {
 
         ReviewedList.named("default-faults")
                 .assertEqualTo(
-                        Catalog.ALL.stream()
-                                .flatMap(catalog -> catalog.requests().stream())
+                        Catalog.INSTANCE.requests().stream()
                                 .filter(request -> request.schema().listeners().contains("broker"))
                                 .map(Catalog::apiName)
                                 .filter(api -> !listed.contains(api))

@@ -3,11 +3,13 @@ package dev.wirecord.upgrade;
 import dev.wirecord.codec.ApiVersionRange;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.MockBroker;
+import dev.wirecord.net.internal.release.ReleaseCap;
 import dev.wirecord.net.internal.release.Releases;
 import dev.wirecord.net.mock.config.ClientMetrics;
 import dev.wirecord.net.mock.config.ConfigDefinitions;
 import dev.wirecord.net.mock.group.coordinator.GroupConfigDefinitions;
 import dev.wirecord.net.mock.topic.TopicConfigDefinitions;
+import dev.wirecord.schema.Versions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,8 +31,7 @@ class MockBrokerTest {
 
         ReviewedList.named("mock-unsupported-apis")
                 .assertEqualTo(
-                        Catalog.ALL.stream()
-                                .flatMap(catalog -> catalog.requests().stream())
+                        Catalog.INSTANCE.requests().stream()
                                 .filter(request -> request.schema().listeners().contains("broker"))
                                 .filter(request -> !offered.contains(request.apiKey()))
                                 .map(Catalog::apiName)
@@ -44,13 +45,9 @@ class MockBrokerTest {
     void everyVersionAfterTheBaselineIsReviewed() {
         Set<String> newer = new TreeSet<>();
         offer().forEach((apiKey, highest) -> {
-            int baseline = Catalog.BASELINE.requests().stream()
-                    .filter(request -> request.apiKey() == apiKey)
-                    .mapToInt(request ->
-                            request.versions().highest() - (request.schema().latestVersionUnstable() ? 1 : 0))
-                    .findFirst()
-                    .orElse(-1);
-            String api = Catalog.apiName(Catalog.NEWEST.registry().request(apiKey));
+            Versions stable = ReleaseCap.DEFAULT.stable(apiKey);
+            int baseline = stable.isNone() ? -1 : stable.highest();
+            String api = Catalog.apiName(Catalog.INSTANCE.registry().request(apiKey));
             IntStream.rangeClosed(baseline + 1, highest).forEach(version -> newer.add(api + " v" + version));
         });
 

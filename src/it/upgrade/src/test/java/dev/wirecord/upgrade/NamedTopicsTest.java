@@ -22,14 +22,13 @@ class NamedTopicsTest {
         table.forEach((request, version) -> listed.add(((Class<?>) request).getSimpleName() + " v" + version));
         Set<String> needed = new TreeSet<>();
         Set<Integer> found = new HashSet<>();
-        for (Catalog catalog : Catalog.ALL) {
-            for (CatalogField field : catalog.apiFields()) {
-                int apiKey = field.message().apiKey();
-                for (int version : Catalog.each(field.versions())) {
-                    // The lookup of a name is itself a Metadata request by id.
-                    if (apiKey != ApiKeys.METADATA && canReplaceName(field, version) && found.add(apiKey)) {
-                        needed.add(catalog.registry().request(apiKey).name() + " v" + version);
-                    }
+        Catalog catalog = Catalog.INSTANCE;
+        for (CatalogField field : catalog.apiFields()) {
+            int apiKey = field.message().apiKey();
+            for (int version : Catalog.each(field.versions())) {
+                // The lookup of a name is itself a Metadata request by id.
+                if (apiKey != ApiKeys.METADATA && canReplaceName(field, version) && found.add(apiKey)) {
+                    needed.add(catalog.registry().request(apiKey).name() + " v" + version);
                 }
             }
         }

@@ -35,7 +35,7 @@ class NestedMessagesTest {
 
         ReviewedList.named("opaque-bytes")
                 .assertEqualTo(
-                        Catalog.allFields()
+                        Catalog.INSTANCE.fields().stream()
                                 .filter(field -> field.holds(ScalarType.BYTES))
                                 .map(field -> field.message().name() + "." + SchemaNamesTest.decapitalize(field.name()))
                                 .filter(field -> !table.containsKey(field))
@@ -62,20 +62,19 @@ class NestedMessagesTest {
 
     private static Set<String> unexplained(Set<MessageType> types) {
         Set<String> unexplained = new TreeSet<>();
-        for (Catalog catalog : Catalog.ALL) {
-            Explainer explainer = new Explainer(catalog.registry());
-            for (MessageCodec<?> codec : catalog.codecs()) {
-                if (types.contains(codec.type())) {
-                    String module = codec.recordType().getPackageName().replaceFirst(".*\\.", "");
-                    String topic = TOPICS.getOrDefault(module, "a topic that NestedMessagesTest lacks");
-                    if (explainer
-                            .batches(batch(codec.schema()), topic)
-                            .root()
-                            .walk()
-                            .noneMatch(node -> node.kind() == NodeKind.NESTED_MESSAGE
-                                    && node.name().equals(codec.name()))) {
-                        unexplained.add(codec.name() + " (" + topic + ")");
-                    }
+        Catalog catalog = Catalog.INSTANCE;
+        Explainer explainer = new Explainer(catalog.registry());
+        for (MessageCodec<?> codec : catalog.codecs()) {
+            if (types.contains(codec.type())) {
+                String module = codec.recordType().getPackageName().replaceFirst(".*\\.", "");
+                String topic = TOPICS.getOrDefault(module, "a topic that NestedMessagesTest lacks");
+                if (explainer
+                        .batches(batch(codec.schema()), topic)
+                        .root()
+                        .walk()
+                        .noneMatch(node -> node.kind() == NodeKind.NESTED_MESSAGE
+                                && node.name().equals(codec.name()))) {
+                    unexplained.add(codec.name() + " (" + topic + ")");
                 }
             }
         }

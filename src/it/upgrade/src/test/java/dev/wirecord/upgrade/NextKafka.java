@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
-/** Builds the catalog of an invented Kafka release, from Kafka 4.4's schemas with a few edits. */
+/** Builds the catalog of an invented Kafka release, from the current schemas with a few edits. */
 final class NextKafka {
 
     static final String RELEASE = "99.0";
@@ -41,9 +41,7 @@ final class NextKafka {
     static Path compileCatalog(Path directory) throws IOException {
         Path baseline = Repository.path("catalog/target/schemas");
         Path schemas = directory.resolve("schemas");
-        Path released = directory.resolve("released");
         copy(baseline, schemas);
-        copy(baseline, released.resolve("4.4.0"));
         new NextKafka(schemas.resolve("clients/common/message")).editSchemas();
 
         Path classes = Files.createDirectories(directory.resolve("classes"));
@@ -57,7 +55,6 @@ final class NextKafka {
                 "-processorpath",
                 classPath,
                 "-Awirecord.schemas=" + schemas,
-                "-Awirecord.schemas.released=" + released,
                 "-Awirecord.provider=" + KafkaCodecs.class.getName()));
         try (Stream<Path> sources = Files.walk(Repository.path("catalog/src/main/java"))) {
             sources.filter(source -> source.endsWith("package-info.java"))

@@ -51,6 +51,6 @@ record ReviewedList(String file) {
     void assertWithin(Set<String> possible) {
         Set<String> obsolete = entries();
         obsolete.removeAll(possible);
-        ManualWork.assertNone(file, "remove these entries, which no longer apply to any catalog", obsolete);
+        ManualWork.assertNone(file, "remove these entries, which no longer apply", obsolete);
     }
 }

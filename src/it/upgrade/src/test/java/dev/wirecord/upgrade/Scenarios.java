@@ -54,8 +54,8 @@ final class Scenarios {
             offers.put("mock", offer(mock.address()));
             offers.put("proxy", offer(proxy.address()));
             offers.put("proxy with a filter", offer(filtered.address()));
-            CodecRegistry registry = Catalog.NEWEST.registry();
-            for (MessageCodec<?> request : Catalog.NEWEST.requests()) {
+            CodecRegistry registry = Catalog.INSTANCE.registry();
+            for (MessageCodec<?> request : Catalog.INSTANCE.requests()) {
                 if (request.apiKey() != ApiKeys.API_VERSIONS) {
                     Class<?> response = registry.response(request.apiKey()).recordType();
                     server.on(request.recordType(), response).fail(KafkaError.POLICY_VIOLATION);
@@ -150,7 +150,7 @@ final class Scenarios {
     /** Returns the release table with the APIs of the catalog as the next release. */
     static String releaseTable() {
         List<ReleasedApi> apis = new ArrayList<>();
-        for (MessageCodec<?> request : Catalog.NEWEST.requests()) {
+        for (MessageCodec<?> request : Catalog.INSTANCE.requests()) {
             MessageSchema schema = request.schema();
             Versions stable = schema.latestVersionUnstable()
                     ? Versions.range(

@@ -2,12 +2,12 @@ package dev.wirecord.upgrade;
 
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.support.Repository;
+import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +39,11 @@ class SchemaNamesTest {
             Sources.NET + "internal/proxy/StreamedFetch.java",
             Sources.JUNIT + "FaultTable.java");
 
+    private static final ReviewedList OTHER_NAMES = ReviewedList.named("other-schema-names");
+
+    /** The fields that the newest version of each message had at the last Kafka upgrade. */
+    private static final ReviewedList KNOWN_FIELDS = new ReviewedList("src/it/upgrade/catalog-fields.txt");
+
     /** Matches a name or Message.field. Group 1 is set if the name is only a suffix. */
     private static final Pattern LITERAL =
             Pattern.compile("(endsWith\\()?\"([A-Za-z][A-Za-z0-9]*(?:\\.[A-Za-z0-9]+)?)\"");
@@ -49,21 +54,21 @@ class SchemaNamesTest {
 
     @ParameterizedTest
     @MethodSource("files")
-    void everyNameIsInACatalog(String file) {
-        Set<String> known = ReviewedList.named("custom-schema-names").entries();
-        for (Catalog catalog : Catalog.ALL) {
-            for (MessageCodec<?> codec : catalog.codecs()) {
-                known.addAll(messageNames(codec));
-            }
-            for (CatalogField field : catalog.fields()) {
-                String component = decapitalize(field.name());
-                known.addAll(List.of(field.name(), component, field.message().name() + "." + component));
-            }
+    void everyNameIsInTheCatalog(String file) {
+        Set<String> known = OTHER_NAMES.entries();
+        Catalog catalog = Catalog.INSTANCE;
+        for (MessageCodec<?> codec : catalog.codecs()) {
+            known.addAll(messageNames(codec));
+        }
+        for (CatalogField field : catalog.fields()) {
+            String component = decapitalize(field.name());
+            known.addAll(List.of(field.name(), component, field.message().name() + "." + component));
         }
 
         ManualWork.assertNone(
                 file,
-                "remove or correct these names, which no catalog has",
+                "correct these names, which the catalog lacks. Keep a name that Kafka has changed, because older catalogs"
+                        + " and forks still have it, and list it in " + OTHER_NAMES.file(),
                 LITERAL.matcher(Repository.read(file))
                         .results()
                         .filter(literal -> literal.group(1) == null)
@@ -73,76 +78,57 @@ class SchemaNamesTest {
                         .toList());
     }
 
+    /** The update only adds fields, so that it does not hide those that Kafka has renamed. */
     @Test
-    void codeThatUsesARenamedOrReplacedNameIsReviewed() {
-        Map<String, Set<String>> findings = new LinkedHashMap<>();
-        List<Rename> renames = renames();
-        for (String file : FILES) {
-            Set<String> names = LITERAL.matcher(Repository.read(file))
-                    .results()
-                    .flatMap(literal -> Stream.of(literal.group(2).split("\\.", -1)))
-                    .map(SchemaNamesTest::decapitalize)
-                    .collect(Collectors.toSet());
-            findings.put(
-                    file,
-                    renames.stream()
-                            .filter(rename -> rename.isHalfMatchedBy(names))
-                            .map(Rename::label)
-                            .collect(Collectors.toSet()));
+    void everyFieldIsKnown() throws IOException {
+        Set<String> fields = KNOWN_FIELDS.entries();
+        fields.addAll(latestFields());
+        Map<String, String> lines = new TreeMap<>();
+        for (String field : fields) {
+            int space = field.indexOf(' ');
+            lines.merge(field.substring(0, space), field.substring(space), String::concat);
         }
+        StringBuilder table = new StringBuilder(
+                "# The fields of each message's newest version. SchemaNamesTest adds the new ones, and reports those that are gone.\n");
+        lines.forEach((message, names) -> table.append(message).append(names).append('\n'));
 
-        ReviewedList reviewed = ReviewedList.named("renames");
-        Set<String> all = findings.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
-        String files = FILES.stream()
-                .filter(file -> !reviewed.entries().containsAll(findings.get(file)))
-                .collect(Collectors.joining(", "));
-        reviewed.assertEqualTo(all, files, "match both the old and the new names, because both catalogs are in use");
+        GeneratedTable.check(KNOWN_FIELDS.file(), _ -> table.toString());
     }
 
-    /** A name that the newest catalog has changed. The new name is empty if the latest version has dropped the field. */
-    private record Rename(String owner, String oldName, String newName) {
+    @Test
+    void everyRenamedOrDroppedFieldIsReviewed() {
+        Set<String> gone = KNOWN_FIELDS.entries();
+        gone.removeAll(latestFields());
+        Set<String> existing =
+                Catalog.INSTANCE.fields().stream().map(CatalogField::key).collect(Collectors.toSet());
+        Set<String> names = gone.stream()
+                .map(field -> decapitalize(field.replaceFirst(".*[ .]", "")))
+                .collect(Collectors.toSet());
+        List<String> files = new ArrayList<>(List.of("CHANGELOG.md"));
+        FILES.stream().filter(file -> literals(file).anyMatch(names::contains)).forEach(files::add);
 
-        boolean isHalfMatchedBy(Set<String> names) {
-            return names.contains(decapitalize(oldName)) != names.contains(decapitalize(newName));
-        }
-
-        String label() {
-            return owner + oldName + "->" + (newName.isEmpty() ? "(dropped)" : newName);
-        }
+        ManualWork.assertNone(
+                String.join(", ", files),
+                "list the renamed or removed fields in the changelog. Make code that matches one of these names match its"
+                        + " successor too, and keep the old name. Then delete them from " + KNOWN_FIELDS.file(),
+                gone.stream()
+                        .map(field -> field + (existing.contains(field) ? " (ended)" : " (renamed or removed)"))
+                        .toList());
     }
 
-    /** Finds renames by Java names, which never change. */
-    private static List<Rename> renames() {
-        Map<String, String> fieldNames = new HashMap<>();
-        latestFields(Catalog.NEWEST).forEach(field -> fieldNames.put(field.component(), field.name()));
-        Map<String, List<String>> messageNames = new HashMap<>();
-        Catalog.NEWEST
-                .codecs()
-                .forEach(codec -> messageNames.put(codec.recordType().getName(), messageNames(codec)));
-
-        List<Rename> renames = new ArrayList<>();
-        for (Catalog catalog : Catalog.ALL) {
-            latestFields(catalog)
-                    .forEach(field -> renames.add(new Rename(
-                            field.message().name() + ".",
-                            field.name(),
-                            fieldNames.getOrDefault(field.component(), ""))));
-            for (MessageCodec<?> codec : catalog.codecs()) {
-                List<String> before = messageNames(codec);
-                List<String> after =
-                        messageNames.getOrDefault(codec.recordType().getName(), before);
-                renames.add(new Rename("", before.get(0), after.get(0)));
-                renames.add(new Rename("", before.get(1), after.get(1)));
-            }
-        }
-        renames.removeIf(rename -> rename.oldName().equals(rename.newName()));
-        return renames;
+    private static Stream<String> literals(String file) {
+        return LITERAL.matcher(Repository.read(file))
+                .results()
+                .flatMap(literal -> Stream.of(literal.group(2).split("\\.", -1)))
+                .map(SchemaNamesTest::decapitalize);
     }
 
-    private static Stream<CatalogField> latestFields(Catalog catalog) {
-        return catalog.fields().stream()
+    private static Set<String> latestFields() {
+        return Catalog.INSTANCE.fields().stream()
                 .filter(field ->
-                        field.versions().contains(field.message().versions().highest()));
+                        field.versions().contains(field.message().versions().highest()))
+                .map(CatalogField::key)
+                .collect(Collectors.toSet());
     }
 
     /** Returns the name of a message with and without its suffix. */

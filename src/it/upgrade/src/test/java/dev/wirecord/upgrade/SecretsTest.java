@@ -42,26 +42,24 @@ class SecretsTest {
 
     private static Set<String> unmasked(ScalarType... types) {
         Set<String> unmasked = new TreeSet<>();
-        for (Catalog catalog : Catalog.ALL) {
-            Set<String> visible = new HashSet<>();
-            Redactor redactor = new Redactor(catalog.registry());
-            for (MessageCodec<?> request : catalog.requests()) {
-                for (int version : Catalog.each(request.versions())) {
-                    MarkedExchange marked =
-                            new MarkedExchange(catalog.registry(), request.apiKey(), version, "password");
-                    visible.addAll(marked.fieldsIn(
-                            redactor.request(marked.exchange()),
-                            redactor.answer(marked.exchange()).orElseThrow()));
-                }
+        Catalog catalog = Catalog.INSTANCE;
+        Set<String> visible = new HashSet<>();
+        Redactor redactor = new Redactor(catalog.registry());
+        for (MessageCodec<?> request : catalog.requests()) {
+            for (int version : Catalog.each(request.versions())) {
+                MarkedExchange marked = new MarkedExchange(catalog.registry(), request.apiKey(), version, "password");
+                visible.addAll(marked.fieldsIn(
+                        redactor.request(marked.exchange()),
+                        redactor.answer(marked.exchange()).orElseThrow()));
             }
-            catalog.apiFields().stream()
-                    .filter(field -> field.holds(types) && field.schema().entityType() == EntityType.UNKNOWN)
-                    // An error message can only quote the request, and is masked with the request's config values.
-                    .filter(field -> !field.name().equals("ErrorMessage"))
-                    .map(CatalogField::key)
-                    .filter(visible::contains)
-                    .forEach(unmasked::add);
         }
+        catalog.apiFields().stream()
+                .filter(field -> field.holds(types) && field.schema().entityType() == EntityType.UNKNOWN)
+                // An error message can only quote the request, and is masked with the request's config values.
+                .filter(field -> !field.name().equals("ErrorMessage"))
+                .map(CatalogField::key)
+                .filter(visible::contains)
+                .forEach(unmasked::add);
         return unmasked;
     }
 

@@ -44,10 +44,10 @@ class WireConstantsTest {
     @Test
     void headerVersionsAreKafkas() {
         List<String> wrong = new ArrayList<>();
-        for (MessageCodec<?> request : Catalog.NEWEST.requests()) {
+        for (MessageCodec<?> request : Catalog.INSTANCE.requests()) {
             int apiKey = request.apiKey();
             Versions flexibleResponses =
-                    Catalog.NEWEST.registry().response(apiKey).flexible();
+                    Catalog.INSTANCE.registry().response(apiKey).flexible();
             for (int version : Catalog.each(request.versions().intersect(NewestKafka.versions(apiKey)))) {
                 ApiMessageType kafka = ApiMessageType.fromApiKey((short) apiKey);
                 int requestHeader = kafka.requestHeaderVersion((short) version);
