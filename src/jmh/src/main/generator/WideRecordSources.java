@@ -44,7 +44,7 @@ public final class WideRecordSources {
             import dev.wirecord.jmh.value.Events;
             import dev.wirecord.type.TaggedFields;
 
-            @KafkaEvent
+            @KafkaEvent(byName = false)
             public sealed interface Sealed%1$s {
                 %2$s
 

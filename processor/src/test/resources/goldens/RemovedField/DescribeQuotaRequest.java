@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param session what came between
  * @param limit gone before the first version that is left
  */
-@KafkaMessage(apiKey = 902, type = MessageType.REQUEST, versions = "2-6")
+@KafkaMessage(apiKey = 902, type = MessageType.REQUEST, versions = "2-6", flexible = "none")
 public record DescribeQuotaRequest(
         @KafkaField(versions = "0-3", defaultValue = "-1") int replicaId,
         String groupId,

@@ -14,7 +14,7 @@ class Input {
             @KafkaField(absent = "-1") Map<String, OptionalInt> counts) {}
             //                   ^ [AbsentType] `absent` applies to an optional or nullable field that is encoded as a number, boolean or UUID, but counts is Map<String, OptionalInt>. Remove `absent`.
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Shipped(
             @KafkaField(absent = "-1") java.time.Duration delay) {}
             //                   ^ [AbsentType] `absent` applies to an optional or nullable field that is encoded as a number, boolean or UUID, but delay is Duration, a struct. Remove `absent`.

@@ -14,11 +14,11 @@ class Input {
         static long encode(Instant time) { return time.getEpochSecond(); }
     }
 
-    @KafkaEvent(adapters = Seconds.class)
-    //                            ^ note [AdapterUnusable] Adapter Input.Seconds has a toWire(Instant) that is not static, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
+    @KafkaEvent(byName = false, adapters = Seconds.class)
+    //                                            ^ note [AdapterUnusable] Adapter Input.Seconds has a toWire(Instant) that is not static, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
     record Order(Instant placed) {}
 
-    @KafkaEvent(adapters = Misnamed.class)
-    //                             ^ note [AdapterUnusable] Adapter Input.Misnamed has no toWire with one parameter, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
+    @KafkaEvent(byName = false, adapters = Misnamed.class)
+    //                                             ^ note [AdapterUnusable] Adapter Input.Misnamed has no toWire with one parameter, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
     record Payment(Instant paid) {}
 }

@@ -4,7 +4,7 @@ import dev.wirecord.annotation.*;
 
 class Input {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Transfer {
         // ^ [ClassConstructor] Transfer has no constructor that the codec can call. Make the one without parameters public, or add a public one whose parameters have the names and types of its fields.
         String from;

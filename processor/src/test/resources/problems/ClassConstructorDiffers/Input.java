@@ -27,6 +27,6 @@ class Input {
         }
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Order(Key key, Total total) {}
 }

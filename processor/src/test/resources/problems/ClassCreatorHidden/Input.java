@@ -6,7 +6,7 @@ class Input {
 
     @interface JsonCreator {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Order {
         final String id;
         final int count;

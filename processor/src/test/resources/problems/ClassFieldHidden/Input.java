@@ -8,7 +8,7 @@ class Input {
         String id;
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Order extends Base {
         long id;
           // ^ [ClassFieldHidden] id is declared in both Order and Base. Remove or rename one of the two.
@@ -19,7 +19,7 @@ class Input {
     }
 
     // The codec cannot cast to the private class, so it has no way to name the inherited field.
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Invoice extends Entity {
         static String key;
                    // ^ [ClassFieldHidden] key is declared in both Invoice and Entity. Remove or rename one of the two.

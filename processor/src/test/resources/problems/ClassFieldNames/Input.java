@@ -4,7 +4,7 @@ import dev.wirecord.annotation.*;
 
 class Input {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Order {
         private String _id;
                     // ^ [ClassFieldNames] The accessors of Order do not match the names of 2 of its fields, so the codec cannot use them. Rename each field after its getter, such as _id to id.

@@ -7,7 +7,7 @@ class Input {
 
     enum Status { NEW }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Order {
         private final String key = String.valueOf(System.nanoTime());
                           // ^ [ClassFieldUnsettable] key of Order cannot be set, because it is final. Remove `final` and assign it in setKey(..), or add a public constructor with a parameter of the same name and type for each field without a setter.

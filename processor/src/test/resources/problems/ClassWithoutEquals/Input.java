@@ -12,7 +12,7 @@ class Input {
 
     record Shelf(Label label) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Product(
             Set<Label> labels,
                     // ^ [ClassWithoutEquals] Label is in the elements of the set labels, but has no equals, so decoded elements could not be found. Declare equals and hashCode in Label, or use a List.

@@ -4,11 +4,11 @@ import dev.wirecord.annotation.*;
 
 class Input {
 
-    @KafkaEvent(byName = true, copyOf = "Order.json")
-    //                                  ^ [CopyByPosition] copyOf requires events that are stored by name, but Order.json is stored by position. Both events need `byName = true`, and the producer exports its schema with `-Awirecord.export=<directory>`. To read an event by position, share its declaration.
+    @KafkaEvent(copyOf = "Order.json")
+    //                   ^ [CopyByPosition] copyOf requires events that are stored by name, but Order.json is stored by position. The original needs `byName = true`, the copy must not have `byName = false`, and the producer exports its schema with `-Awirecord.export=<directory>`. To read an event by position, share its declaration.
     record Order(String orderId) {}
 
-    @KafkaEvent(copyOf = "Order.json")
-    //                   ^ [CopyByPosition] copyOf requires events that are stored by name, but OrderSummaryByPosition is stored by position. Both events need `byName = true`, and the producer exports its schema with `-Awirecord.export=<directory>`. To read an event by position, share its declaration.
+    @KafkaEvent(byName = false, copyOf = "Order.json")
+    //                                   ^ [CopyByPosition] copyOf requires events that are stored by name, but OrderSummaryByPosition is stored by position. The original needs `byName = true`, the copy must not have `byName = false`, and the producer exports its schema with `-Awirecord.export=<directory>`. To read an event by position, share its declaration.
     record OrderSummaryByPosition(String orderId) {}
 }

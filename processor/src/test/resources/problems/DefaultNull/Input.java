@@ -7,7 +7,7 @@ import java.util.List;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     record QuotaRequest(
             @KafkaField(defaultValue = "null") String groupId,
             //                         ^ [DefaultNull] groupId is null by default, so it must be nullable in all of its versions, 0+, but `nullable` was "none". For a new field, write `nullable = "0+"`. If the field is already released, undo your edit instead.

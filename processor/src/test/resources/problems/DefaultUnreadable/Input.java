@@ -9,7 +9,7 @@ import java.util.UUID;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     record QuotaRequest(
             @KafkaField(defaultValue = "yes") boolean flag,
             //                         ^ [DefaultUnreadable] "yes" is not a valid default for flag: a bool is "true" or "false". For a new field, correct or remove `defaultValue`. If the field is already released, undo your edit instead.

@@ -8,7 +8,7 @@ import java.util.List;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     record QuotaRequest(
             @KafkaField(entityType = EntityType.BROKER_ID) String name,
             //                                 ^ [EntityType] `entityType = BROKER_ID` requires the type int32, but name is a String. Remove it.

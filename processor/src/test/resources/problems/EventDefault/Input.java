@@ -5,7 +5,7 @@ import java.time.*;
 
 class Input {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Order(
             @KafkaField(defaultValue = "1") Integer count,
             //                         ^ [EventDefault] count is nullable in an event, so its default is null. Remove `defaultValue` or, unless the field was released as nullable, add `nullable = "none"`.

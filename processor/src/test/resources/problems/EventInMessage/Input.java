@@ -15,18 +15,18 @@ class Input {
             Change last) {}
             //     ^ [EventInMessage] Change is a @KafkaEvent, and would lose its nulls and exact times inside the @KafkaMessage Log. Use a separate record here or, if Log is unreleased and stored in topics, make it a @KafkaEvent too.
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @SuppressWarnings("wirecord")
     sealed interface Change {
         @KafkaCode(0)
         record Renamed(String name) implements Change {}
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @SuppressWarnings("wirecord")
     record Order(String customer) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @SuppressWarnings("wirecord")
     record Orders(List<Order> orders) {}
 }

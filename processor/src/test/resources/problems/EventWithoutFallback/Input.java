@@ -5,21 +5,21 @@ import dev.wirecord.type.TaggedFields;
 
 class Input {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface OrderEvent {
     //     ^ note [EventWithoutFallback] OrderEvent has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown record Other(TaggedFields fields) implements OrderEvent {}` to it.
         @KafkaCode(0)
         record Placed(String customer) implements OrderEvent {}
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface Fee {
     //     ^ note [EventWithoutFallback] Fee has no fallback, so its readers reject every event type that is added later. Add `@KafkaUnknown record UnknownFee(TaggedFields fields) implements Fee {}` to it.
         @KafkaCode(0)
         record Other(int cents) implements Fee {}
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface Refund {
         @KafkaCode(0)
         record Full() implements Refund {}
@@ -28,7 +28,7 @@ class Input {
         record Other(TaggedFields fields) implements Refund {}
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @SuppressWarnings("wirecord")
     sealed interface Switch {
         @KafkaCode(0)

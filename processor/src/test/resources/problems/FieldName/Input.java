@@ -6,7 +6,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     record QuotaRequest(
             int timeout$ms,
             //  ^ [FieldName] The name of a field must be ASCII letters and digits, starting with a letter, but was "Timeout$ms". Write `@KafkaField(name = "TimeoutMs")`.

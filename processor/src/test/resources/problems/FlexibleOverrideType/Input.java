@@ -7,7 +7,7 @@ import java.util.List;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "3+")
     record QuotaRequest(
             @KafkaField(flexible = "none") List<String> topics,
             //                     ^ [FlexibleOverrideType] `flexible` can differ from that of the message only for a string or bytes, but topics is a List<String>. Remove `flexible`.

@@ -6,7 +6,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "3+")
     record QuotaRequest(@KafkaField(flexible = "2+") String clientId, @KafkaField(flexible = "0-2") byte[] data) {}
     //                                         ^ [FlexibleOverrideVersions] `flexible` of a field must be within the flexible versions of Input.QuotaRequest, 3+, but was "2+". For a new field, write "3+". If the field is already released, undo your edit instead.
     //                                                                                       ^ [FlexibleOverrideVersions] `flexible` of a field must be within the flexible versions of Input.QuotaRequest, 3+, but was "0-2". For a new field, write "none". If the field is already released, undo your edit instead.

@@ -67,6 +67,6 @@ class Input {
         String name;
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Session(User user, Device device, Detected detected, Card card, NoBean other) {}
 }

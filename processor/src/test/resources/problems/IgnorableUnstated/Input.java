@@ -5,7 +5,7 @@ import dev.wirecord.conversation.KafkaError;
 
 class Input {
 
-    @KafkaMessage(type = MessageType.RESPONSE, apiKey = 900, versions = "0-1")
+    @KafkaMessage(type = MessageType.RESPONSE, apiKey = 1000, versions = "0-1", flexible = "none")
     record ChargeResponse(
             long id,
             @KafkaField(versions = "1+")

@@ -4,7 +4,7 @@ import dev.wirecord.annotation.*;
 
 class Input {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Order(
  // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockEnumClosed/wire.lock is out of date for org.example.Input.Order. Run a clean build with `-Awirecord.lock.mode=update`, and commit the file.
             Status status) {}

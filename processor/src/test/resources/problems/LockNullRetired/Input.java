@@ -5,7 +5,7 @@ import java.util.List;
 
 class Input {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Order(int id) {
         Order {
             id = Math.abs(id);

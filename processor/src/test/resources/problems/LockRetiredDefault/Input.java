@@ -4,7 +4,7 @@ import dev.wirecord.annotation.*;
 
 class Input {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Order() {
         @KafkaRetired
         record Retired(@KafkaField(after = "") byte status) {}

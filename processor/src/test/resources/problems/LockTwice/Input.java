@@ -5,7 +5,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     record QuotaRequest(int size) {}
  // ^ [LockTwice] Line 5 of wire.lock is a duplicate of org.example.Input.QuotaRequest, probably from a merge. Keep the one that covers all released versions.
 }

@@ -5,7 +5,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     record QuotaRequest(int size) {}
  // ^ [LockUnreadable] Line 3 of wire.lock is malformed: "Size int32". Correct it, or restore the file from version control.
 }

@@ -7,7 +7,7 @@ import java.util.List;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "0+")
     record QuotaRequest(@KafkaField(mapKey = true) int id, List<Entry> entries) {}
     //                                       ^ [MapKey] id cannot be a map key: it is a field of the message, and not of a list element. Remove `mapKey`.
 

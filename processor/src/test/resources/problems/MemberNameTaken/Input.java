@@ -7,7 +7,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     record QuotaRequest(
             int timeoutMs,
             @KafkaField(name = "TimeoutMs") int first,

@@ -7,11 +7,11 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
  // ^ [NotARecord] A message must be a record, but QuotaRequest is a class. Declare it as `record QuotaRequest(...)`.
     static class QuotaRequest {}
 
-    @KafkaMessage(apiKey = 901, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1001, versions = "0-4")
  // ^ [NotARecord] A message must be a record, but Mode is an enum. Declare it as `record Mode(...)`.
     enum Mode {}
 

@@ -6,7 +6,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "none")
     record QuotaRequest(
             @KafkaField(versions = "2+", nullable = "0-1") String name,
             //                                      ^ warning [NullableNever] `nullable` has no effect, because it is "0-1", but the field has versions 2+. Remove `nullable`. Write "2+" only if those versions are unreleased.

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "none")
     record QuotaRequest(
             @KafkaField(nullable = "2+") String name,
             //                     ^ warning [NullableUnsaid] name may be null in versions 2+, but its type is non-null in this @NullMarked scope. Write `@Nullable String name`.

@@ -7,7 +7,7 @@ import java.util.List;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     record QuotaRequest(
             @KafkaField(nullable = "0+") int timeoutMs,
             //                     ^ [PrimitiveNullable] timeoutMs is an int, which cannot be null. Remove `nullable`. To allow null in an unreleased field, keep it and change the type to Integer.

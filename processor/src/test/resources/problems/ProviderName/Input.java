@@ -5,7 +5,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "none")
     record QuotaRequest(int timeoutMs) {}
  // ^ [ProviderName] wirecord.provider must be a class name, but was "org.example.2nd-provider". Write `-Awirecord.provider=org.example.Input_QuotaRequestCodecProvider`.
 }

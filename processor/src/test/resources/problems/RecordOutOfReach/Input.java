@@ -6,16 +6,16 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     private record QuotaRequest(int timeoutMs) {}
     //      ^ [RecordOutOfReach] Generated code cannot use QuotaRequest, because it is private. Remove `private` from QuotaRequest.
 
-    @KafkaMessage(apiKey = 901, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1001, versions = "0-4")
     record AnyRequest<T>(T value) {}
  // ^ [RecordOutOfReach] Generated code cannot use AnyRequest, because it is generic. Remove its type parameters.
     //                     ^ [UnsupportedType] T has no Kafka encoding. Use a concrete type.
 
-    @KafkaMessage(apiKey = 902, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1002, versions = "0-4")
     record PairRequest(Pair<String> pair, Hidden.Entry entry) {}
 
     record Pair<T>(int first, int second) {}
@@ -34,6 +34,6 @@ class Input {
 
 class Subclass extends org.example.other.Base {
 
-    @KafkaMessage(apiKey = 903, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1003, versions = "0-4")
     record BaseRequest(Part part) {}
 }

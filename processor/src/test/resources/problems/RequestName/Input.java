@@ -5,18 +5,18 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, type = MessageType.REQUEST, versions = "0-4")
  // ^ [RequestName] The name of a request must end in Request, but was "Quota". Write `name = "QuotaRequest"`, or rename the record.
     record Quota(int timeoutMs) {}
 
-    @KafkaMessage(apiKey = 901, type = MessageType.REQUEST, versions = "0-4", name = "Ask")
-    //                                                                               ^ [RequestName] The name of a request must end in Request, but was "Ask". Write `name = "AskRequest"`, or rename the record.
+    @KafkaMessage(apiKey = 1001, type = MessageType.REQUEST, versions = "0-4", name = "Ask")
+    //                                                                                ^ [RequestName] The name of a request must end in Request, but was "Ask". Write `name = "AskRequest"`, or rename the record.
     record AskRequest(int timeoutMs) {}
 
-    @KafkaMessage(apiKey = 902, type = MessageType.REQUEST, versions = "0-4", name = "ListRequest")
+    @KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0-4", name = "ListRequest")
     record NamedOtherwise(int timeoutMs) {}
 
-    @KafkaMessage(apiKey = 902, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0-4")
  // ^ [RequestName] The name of a request must end in Request, but was "ListResponse". Write `type = MessageType.RESPONSE`, or rename the record.
     record ListResponse(int count) {}
 

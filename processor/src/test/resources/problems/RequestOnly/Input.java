@@ -6,8 +6,8 @@ import dev.wirecord.codec.KafkaRequest;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.RESPONSE, versions = "0", listeners = {"broker", "controller"})
-    //                                                                                   ^ [RequestOnly] `listeners` applies only to a REQUEST, but the type of this message is RESPONSE. Remove it.
+    @KafkaMessage(apiKey = 1000, versions = "0", listeners = {"broker", "controller"})
+    //                                                       ^ [RequestOnly] `listeners` applies only to a REQUEST, but the type of this message is RESPONSE. Remove it.
     record QuotaResponse(int timeoutMs) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0", latestVersionUnstable = true)

@@ -5,7 +5,7 @@ import java.util.Set;
 
 class Input {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Order(Set<Line> lines) {}
 
     record Line(Item item) {}

@@ -4,7 +4,7 @@ import dev.wirecord.annotation.*;
 
 class Input {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Order(
             @KafkaField(after = "") int id,
             //                  ^ [RetiredPosition] `after` cannot place id: it is not in a @KafkaRetired record. Remove `after`.

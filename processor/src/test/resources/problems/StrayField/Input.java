@@ -10,7 +10,7 @@ class Input {
  // ^ [StrayField] @KafkaField works only on fields that are stored, but timeoutMs is transient. Remove the annotation, or move it to a component or an instance field.
     transient int timeoutMs;
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "0+")
     record QuotaRequest(int id) {
 
         @KafkaField

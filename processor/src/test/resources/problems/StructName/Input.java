@@ -6,8 +6,8 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", name = "quota request")
-    //                                                                               ^ [StructName] The name of a struct must be a Java identifier, but was "quota request". Write `name = "QuotaRequest"`.
+    @KafkaMessage(apiKey = 1000, type = MessageType.REQUEST, versions = "0-4", name = "quota request")
+    //                                                                                ^ [StructName] The name of a struct must be a Java identifier, but was "quota request". Write `name = "QuotaRequest"`.
     record QuotaRequest(Quota_entry entry, Größe size, Place place) {}
 
     record Quota_entry(int id) {}

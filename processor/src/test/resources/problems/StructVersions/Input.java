@@ -7,7 +7,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "1-4")
+    @KafkaMessage(apiKey = 1000, versions = "1-4")
     record QuotaRequest(
             Entry first,
             //    ^ [StructVersions] Entry exists only in versions 2+, but this field needs it in versions 1-4 of Input.QuotaRequest. Write `versions = "1+"` on the struct. If the field is new, start it in an unreleased version.

@@ -6,7 +6,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "3+")
     record QuotaRequest(
             @KafkaField(versions = "3+", tag = 0) String rackId,
             @KafkaField(versions = "3+", tag = 9) String zone,
@@ -16,7 +16,7 @@ class Input {
             @KafkaField(versions = "3+", tag = 3) String hostName) {}
             //                                 ^ [TagGap] Tag 3 leaves 1 and 2 unused, but tags below 100 must run from 0 without gaps. To match an existing protocol, declare the fields of the lower tags too. If a tagged component was deleted, restore it unchanged in a nested record: `@KafkaRetired record Retired(@KafkaField(tag = 1) ...) {}`. Write `tag = 1` only if neither tag was ever released.
 
-    @KafkaMessage(apiKey = 901, type = MessageType.REQUEST, versions = "0", flexible = "0+")
+    @KafkaMessage(apiKey = 1001, versions = "0", flexible = "0+")
     record OneRequest(@KafkaField(tag = 1) String rackId) {}
     //                                  ^ [TagGap] Tag 1 leaves 0 unused, but tags below 100 must run from 0 without gaps. To match an existing protocol, declare the fields of the lower tags too. If a tagged component was deleted, restore it unchanged in a nested record: `@KafkaRetired record Retired(@KafkaField(tag = 0) ...) {}`. Write `tag = 0` only if neither tag was ever released.
 }

@@ -6,7 +6,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "3+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "3+")
     record QuotaRequest(
             @KafkaField(tagged = "3+") String rackId,
             //                   ^ [TagMissing] A field that is tagged in versions 3+ requires `tag`. For a new field, add `tag = 1`. If the field is already released, undo your edit instead.

@@ -6,7 +6,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "0+")
     record QuotaRequest(
             @KafkaField(tag = -1, tagged = "1+") String rackId,
             //                ^ [TagNegative] `tag` must not be negative, but was -1. For a new field, write `tag = 1`. If the field is already released, undo your edit instead.

@@ -6,7 +6,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "1+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "1+")
     record QuotaRequest(
             @KafkaField(tag = 0, tagged = "1-3") String rackId,
             //                            ^ [TaggedBounded] The versions of a tagged field must be open-ended, but were "1-3". Write "1+".

@@ -7,7 +7,7 @@ import dev.wirecord.type.TaggedFields;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "0+")
     record QuotaRequest(int id, @KafkaField(versions = "1+") TaggedFields unknown) {}
     //                          ^ [TaggedFieldsAnnotated] unknown holds the unknown tagged fields, so @KafkaField does not apply to it. Remove @KafkaField.
 }

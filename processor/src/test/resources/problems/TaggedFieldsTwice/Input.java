@@ -6,7 +6,7 @@ import dev.wirecord.type.TaggedFields;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "0+")
     record QuotaRequest(TaggedFields first, int id, TaggedFields second) {}
     //                                                           ^ [TaggedFieldsTwice] QuotaRequest must have at most one component of type TaggedFields. Remove the others.
 }

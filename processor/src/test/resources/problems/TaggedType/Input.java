@@ -8,7 +8,7 @@ import dev.wirecord.record.Records;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4", flexible = "0+")
+    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "0+")
     record QuotaRequest(
             @KafkaField(tag = 0) Records records,
             //                ^ [TaggedType] records holds record batches, which cannot be tagged. Remove `tag` and `tagged` only if the field was released without them or its versions are unreleased; otherwise declare it as a plain ByteBuffer.

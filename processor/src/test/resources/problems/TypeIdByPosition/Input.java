@@ -4,7 +4,7 @@ import dev.wirecord.annotation.*;
 
 class Input {
 
-    @KafkaEvent(typeId = true)
-                      // ^ [TypeIdByPosition] Only an event with `byName = true` has a type id. Remove `typeId`.
+    @KafkaEvent(byName = false, typeId = true)
+                      //                 ^ [TypeIdByPosition] Only an event with `byName = true` has a type id. Remove `typeId`.
     record OrderKey(String id) {}
 }

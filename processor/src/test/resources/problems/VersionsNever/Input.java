@@ -6,7 +6,7 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "2-4")
+    @KafkaMessage(apiKey = 1000, versions = "2-4", flexible = "none")
     record QuotaRequest(
             @KafkaField(versions = "0-1") int retired,
             //                     ^ warning [VersionsNever] This field is never encoded, because it has versions 0-1, but Input.QuotaRequest has only 2-4. Remove the component if no other message uses it. Write "2+" only if those versions are unreleased.

@@ -7,9 +7,9 @@ import dev.wirecord.annotation.MessageType;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0..4", flexible = ">=3")
-    //                                                                 ^ [VersionsUnreadable] "0..4" is not a valid version range. Write "0-4".
-    //                                                                                    ^ [VersionsUnreadable] ">=3" is not a valid version range. Write "3+" or "none".
+    @KafkaMessage(apiKey = 1000, versions = "0..4", flexible = ">=3")
+    //                                      ^ [VersionsUnreadable] "0..4" is not a valid version range. Write "0-4".
+    //                                                         ^ [VersionsUnreadable] ">=3" is not a valid version range. Write "3+" or "none".
     record QuotaRequest(
             @KafkaField(versions = "3-1") int first,
             //                     ^ [VersionsUnreadable] "3-1" is not a valid version range. Write "1-3".

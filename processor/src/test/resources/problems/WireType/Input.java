@@ -9,7 +9,7 @@ import java.util.List;
 
 class Input {
 
-    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0-4")
+    @KafkaMessage(apiKey = 1000, versions = "0-4")
     record QuotaRequest(
             @KafkaField(type = WireType.UINT16) short port,
             //                         ^ [WireType] `type = UINT16` cannot encode a short. For a new field, use int, int[] or List<Integer>. If the field is already released, undo your edit instead.

@@ -30,11 +30,11 @@ class CompilationTest {
     void severalMessagesInOneFileAndInAClass() {
         JavaFileObject messages = source("org.example.Messages", """
                 class Messages {
-                    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0")
+                    @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0", flexible = "none")
                     record AskRequest(String what) {}
 
                     static class Inner {
-                        @KafkaMessage(apiKey = 900, type = MessageType.RESPONSE, versions = "0")
+                        @KafkaMessage(apiKey = 900, type = MessageType.RESPONSE, versions = "0", flexible = "none")
                         record Answer(String what) {}
                     }
                 }

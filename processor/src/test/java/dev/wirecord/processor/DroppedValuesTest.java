@@ -58,7 +58,7 @@ class DroppedValuesTest {
                 }
                 """),
                 source("org.example.ReturnRequest", """
-                @KafkaMessage(apiKey = 901, type = MessageType.REQUEST, versions = "0-3")
+                @KafkaMessage(apiKey = 901, type = MessageType.REQUEST, versions = "0-3", flexible = "none")
                 public record ReturnRequest(
                     @KafkaField(versions = "0-2", ignorable = true) OrderRequest.Customer customer) {}
                 """),

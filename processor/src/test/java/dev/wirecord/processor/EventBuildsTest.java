@@ -39,7 +39,8 @@ class EventBuildsTest {
         return source(
                 "app." + name,
                 WITHOUT_LOCK
-                        + "@KafkaEvent(adapters = Years.class) public record %s(%s) {}".formatted(name, components));
+                        + "@KafkaEvent(byName = false, adapters = Years.class) public record %s(%s) {}"
+                                .formatted(name, components));
     }
 
     @Test
@@ -80,7 +81,7 @@ class EventBuildsTest {
                         source(
                                 "app.Sale",
                                 WITHOUT_LOCK
-                                        + "@KafkaEvent(adapters = Years.class) sealed interface Sale permits Sold, Rest {}"),
+                                        + "@KafkaEvent(byName = false, adapters = Years.class) sealed interface Sale permits Sold, Rest {}"),
                         source("app.Sold", "@KafkaCode(0) record Sold(java.time.Year year) implements Sale {}"),
                         source(
                                 "app.Rest",
@@ -113,7 +114,7 @@ class EventBuildsTest {
                 .withOptions(Compilations.withLockOption(Compilations.STRICT))
                 .compile(source("app.Sold", """
                         @org.jspecify.annotations.NullMarked
-                        @KafkaEvent
+                        @KafkaEvent(byName = false)
                         public record Sold(String name, Part part) {
                             @KafkaStruct record Part(@org.jspecify.annotations.Nullable String note) {}
                         }

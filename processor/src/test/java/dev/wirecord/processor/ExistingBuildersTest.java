@@ -184,7 +184,7 @@ class ExistingBuildersTest {
     void afterAnErrorAnEventGetsItsBuilderWhileAnotherMessageWaits() {
         Compilation compilation = Compilations.compiler(List.of())
                 .compile(
-                        source("shop.Bill", "@KafkaEvent public record Bill(List<Item> items) {}"),
+                        source("shop.Bill", "@KafkaEvent(byName = false) public record Bill(List<Item> items) {}"),
                         message("shop.Waiting", "Missing missing"),
                         INVALID,
                         ITEM,

@@ -124,7 +124,7 @@ class ExportTest {
     @Test
     void skipsARetiredMessage() throws IOException {
         assertEquals("", main.compile(QUOTA, source("shop.OldRequest", """
-                @KafkaMessage(type = MessageType.REQUEST, apiKey = 900, versions = "none") record OldRequest() {}
+                @KafkaMessage(type = MessageType.REQUEST, apiKey = 900, versions = "none", flexible = "none") record OldRequest() {}
                 """)));
         assertEquals(List.of("Quota.json"), schemas());
     }

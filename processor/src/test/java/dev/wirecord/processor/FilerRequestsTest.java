@@ -38,7 +38,8 @@ class FilerRequestsTest {
         for (int i = 0; i < events; i++) {
             sources.add(Files.writeString(
                     directory.resolve("Order" + i + ".java"),
-                    "package shop; @dev.wirecord.annotation.KafkaEvent public record Order" + i + "(int count) {}"));
+                    "package shop; @dev.wirecord.annotation.KafkaEvent(byName = false) public record Order" + i
+                            + "(int count) {}"));
         }
         List<String> requested = new ArrayList<>();
         JavaCompiler javac = ToolProvider.getSystemJavaCompiler();

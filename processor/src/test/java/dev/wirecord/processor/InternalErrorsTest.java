@@ -81,11 +81,11 @@ class InternalErrorsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "@KafkaEvent record A(@KafkaField(name = \"\") java.util.Map<String, Long> x) {} | FieldName",
+                "@KafkaEvent(byName = false) record A(@KafkaField(name = \"\") java.util.Map<String, Long> x) {} | FieldName",
                 "@KafkaEvent(byName = true) record A(@KafkaField(name = \"\") int x) {} | FieldName",
-                "@KafkaEvent(name = \"\") record A(java.math.BigDecimal x) {} | StructName",
-                "@KafkaEvent(name = \"A\\0\") record A(int x) {} | StructName",
-                "@KafkaEvent(versions = \"32767\") record A(int x) {} | MessageVersionsOpen",
+                "@KafkaEvent(byName = false, name = \"\") record A(java.math.BigDecimal x) {} | StructName",
+                "@KafkaEvent(byName = false, name = \"A\\0\") record A(int x) {} | StructName",
+                "@KafkaEvent(byName = false, versions = \"32767\") record A(int x) {} | MessageVersionsOpen",
                 "@KafkaStruct record A(B b) { record B(Thread x) {} } | UnsupportedType",
                 "@KafkaStruct record A(B b) { record B(@KafkaField(versions = \"x\") int x) {} } | VersionsUnreadable",
                 "@KafkaStruct record A(B b) { record B(@KafkaField(defaultValue = \"x\") int x) {} } | DefaultUnreadable",

@@ -55,7 +55,8 @@ class LockTest {
                 public record QuotaRequest(%s) {
                     public record Entry(int id, @KafkaField(versions = "2+") String key) {}
                 }
-                """.formatted(attributes, components));
+                """.formatted(
+                attributes.contains("flexible") ? attributes : attributes + ", flexible = \"none\"", components));
     }
 
     @Test

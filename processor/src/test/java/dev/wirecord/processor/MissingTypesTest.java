@@ -59,8 +59,8 @@ class MissingTypesTest {
                 "record Line(@KafkaField(adapter = Line.class) String price) { public static money.Money toWire(String s) { return null; } } | Order.line -> Line.price -> Line.toWire",
             })
     void aTypeThatOnlyALibraryNamesIsReportedWithItsPath(String line, String path) throws IOException {
-        String log =
-                withoutMoney(line).compile(source("shop.Order", "@KafkaEvent public record Order(model.Line line) {}"));
+        String log = withoutMoney(line)
+                .compile(source("shop.Order", "@KafkaEvent(byName = false) public record Order(model.Line line) {}"));
 
         assertTrue(log.contains("error: [MissingType] Order gets no codec, because money.Money is not"), log);
         assertTrue(log.contains("is needed by " + path + ". "), log);

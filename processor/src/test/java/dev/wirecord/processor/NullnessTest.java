@@ -113,7 +113,7 @@ class NullnessTest {
     @Test
     void withoutAScopeNothingIsSaid() throws ReflectiveOperationException {
         Compilation compilation = compile(source("org.example.QuotaRequest", """
-                @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0")
+                @KafkaMessage(apiKey = 900, type = MessageType.REQUEST, versions = "0", flexible = "none")
                 public record QuotaRequest(@KafkaField(nullable = "0") String name) {}
                 """));
         assertThat(compilation).succeededWithoutWarnings();
@@ -169,9 +169,10 @@ class NullnessTest {
 
     @Test
     void aMarkedEventAlsoNamesTheCheckersThatIgnoreAll() {
-        Compilation compilation = compile(source(
-                "org.example.Order",
-                "@org.jspecify.annotations.NullMarked @KafkaEvent public record Order(java.time.Instant at) {}"));
+        Compilation compilation = compile(
+                source(
+                        "org.example.Order",
+                        "@org.jspecify.annotations.NullMarked @KafkaEvent(byName = false) public record Order(java.time.Instant at) {}"));
 
         assertThat(compilation)
                 .generatedSourceFile("org.example.OrderCodec")

@@ -461,7 +461,7 @@ class PartialBuildsTest {
     }
 
     private static String declaration(String name, int apiKey) {
-        return "@KafkaMessage(apiKey = %d, type = MessageType.REQUEST, versions = \"0\") record %s(int id) {}"
+        return "@KafkaMessage(apiKey = %d, type = MessageType.REQUEST, versions = \"0\", flexible = \"none\") record %s(int id) {}"
                 .formatted(apiKey, name);
     }
 

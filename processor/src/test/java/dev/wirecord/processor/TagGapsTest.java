@@ -45,8 +45,8 @@ class TagGapsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "@KafkaEvent public class Order { @KafkaField(tag = 1) public String id; }",
-                "@KafkaEvent public record Order(@KafkaField(tag = 100) String id) {}",
+                "@KafkaEvent(byName = false) public class Order { @KafkaField(tag = 1) public String id; }",
+                "@KafkaEvent(byName = false) public record Order(@KafkaField(tag = 100) String id) {}",
                 """
                 public interface Order { interface ApiVersions {
                     @KafkaMessage(type = MessageType.RESPONSE, apiKey = 18, versions = "3", flexible = "3+")

@@ -95,7 +95,7 @@ class WholeApisTest {
     void aRecordWhoseKeyIsStillToComeMayBeTheResponse() throws IOException {
         schema("QuotaRequest.json", "request", 900);
         Compilation compilation = compile(schemas("org.example", ""), source("org.example.QuotaResponse", """
-                @KafkaMessage(apiKey = Keys.QUOTA, type = MessageType.RESPONSE, versions = "0")
+                @KafkaMessage(apiKey = Keys.QUOTA, type = MessageType.RESPONSE, versions = "0", flexible = "none")
                 record QuotaResponse(int id) {}
                 """));
         // Javac's, as nothing makes the class.

@@ -112,6 +112,12 @@ public record LogicalType(
         DURATION("duration", Category.TIME, SECONDS_AND_NANOS, "Duration", "PT30S"),
         /** A string that {@code java.net.URI} can parse. */
         URI("uri", Category.PLAIN, scalar(STRING), "URI", "https://example.com/orders/17", "", "URI."),
+        CURRENCY("currency", Category.PLAIN, scalar(STRING), "Currency", "EUR"),
+        ZONE_ID("zone-id", Category.PLAIN, scalar(STRING), "ZoneId", "Europe/Paris"),
+        ZONE_OFFSET("zone-offset", Category.PLAIN, scalar(STRING), "ZoneOffset", "+01:00"),
+        YEAR_MONTH("year-month", Category.PLAIN, scalar(STRING), "YearMonth", "2026-01"),
+        MONTH_DAY("month-day", Category.PLAIN, scalar(STRING), "MonthDay", "--12-31"),
+        PERIOD("period", Category.PLAIN, scalar(STRING), "Period", "P1Y2M3D"),
         TEXT("text", Category.TEXT, scalar(BYTES), "string", "", "", "UTF-8 text."),
         JSON("json", Category.TEXT, scalar(BYTES), "JSON text", "{}", "", "UTF-8 JSON."),
         JSON_NON_NULL(
@@ -206,6 +212,12 @@ public record LogicalType(
         /** Returns whether this is text that is encoded as UTF-8 bytes. */
         public boolean isText() {
             return category == Category.TEXT;
+        }
+
+        /** Returns whether this is a string with the standard text of a value, which is never empty. */
+        public boolean isStandardText() {
+            // A URI may be empty.
+            return category == Category.PLAIN && this != PLAIN && this != URI;
         }
 
         /** Returns whether this is text that must be JSON. */

@@ -44,6 +44,10 @@ public final class RequiredValues {
     }
 
     private Object required(FieldSchema field) {
+        Kind kind = LogicalType.of(field).kind();
+        if (kind.isStandardText()) {
+            return kind.example();
+        }
         return field.type() == ScalarType.BYTES
                 ? ValidValues.bytes(field)
                 : valid(field, field.struct() == null ? 0 : DEFAULTS);

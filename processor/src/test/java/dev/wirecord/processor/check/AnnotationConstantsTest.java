@@ -8,6 +8,7 @@ import dev.wirecord.annotation.WireType;
 import dev.wirecord.schema.ScalarType;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,7 +23,11 @@ class AnnotationConstantsTest {
 
     @Test
     void messageTypes() {
-        assertEquals(names(dev.wirecord.schema.MessageType.values()), names(MessageType.values()));
+        assertEquals(
+                names(dev.wirecord.schema.MessageType.values()),
+                names(Stream.of(MessageType.values())
+                        .filter(type -> type != MessageType.INFERRED)
+                        .toArray(MessageType[]::new)));
     }
 
     @Test

@@ -95,7 +95,7 @@ class MarkdownDocsTest {
                 /// ```
                 ///
                 /// @param topic the topic, as `<tenant>.<name>`
-                @dev.wirecord.annotation.KafkaEvent
+                @dev.wirecord.annotation.KafkaEvent(byName = false)
                 public record Route(String topic, Target target) {
                     public static class Target {
                         /// A `Set<String>` as text.

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the casts that select a class's members, where that needs several source files or a wide class. */
 class CastsTest {
 
-    private static final String EVENT = "@KafkaEvent @SuppressWarnings(\"wirecord\") ";
+    private static final String EVENT = "@KafkaEvent(byName = false) @SuppressWarnings(\"wirecord\") ";
 
     @ParameterizedTest
     @ValueSource(strings = {"Price(String text) { cents = 0; }", "Price(Number any) { cents = 0; }"})

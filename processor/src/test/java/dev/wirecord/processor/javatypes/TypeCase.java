@@ -68,7 +68,7 @@ record TypeCase(String name, String type, String attributes, String absent, Stri
 
     private String annotation() {
         return isEvent
-                ? "@KafkaEvent(versions = \"0-3\")"
+                ? "@KafkaEvent(byName = false, versions = \"0-3\")"
                 : "@KafkaMessage(type = MessageType.DATA, versions = \"0-3\", flexible = \"%s\")"
                         .formatted(restrictions.contains("flexible") ? "0+" : "1+");
     }

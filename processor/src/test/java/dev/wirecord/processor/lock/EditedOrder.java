@@ -15,13 +15,14 @@ final class EditedOrder {
 
     /** The kinds of message, which get different advice. */
     enum Kind {
-        BY_POSITION("@KafkaEvent(versions = '%s')"),
+        BY_POSITION("@KafkaEvent(byName = false, versions = '%s')"),
         BY_NAME("@KafkaEvent(byName = true, versions = '%s')"),
         DATA("@KafkaMessage(type = MessageType.DATA, flexible = '0+', versions = '%s')"),
         CLASSIC("@KafkaMessage(type = MessageType.DATA, versions = '%s')"),
         REQUEST(
-                "@KafkaMessage(type = MessageType.REQUEST, apiKey = 1100, name = 'OrderRequest', flexible = '0+', adapters = MillisInstant.class, versions = '%s')"),
-        RESPONSE("@KafkaMessage(type = MessageType.RESPONSE, apiKey = 7, flexible = '2+', versions = '%s')");
+                "@KafkaMessage(type = MessageType.REQUEST, apiKey = 1100, name = 'OrderRequest', flexible = '0+', adapters = {MillisInstant.class, MillisDuration.class}, versions = '%s')"),
+        RESPONSE(
+                "@KafkaMessage(type = MessageType.RESPONSE, apiKey = 7, flexible = '2+', adapters = MillisDuration.class, versions = '%s')");
 
         private final String annotation;
 

@@ -104,7 +104,7 @@ class EventChoicesTest extends AdviceFixture {
             record Order(@JsonIgnoreProperties("password") User user) { record User(String password) {} } | use a type without it here
             """)
     void aNewHiddenFieldIsFirstLeftOut(String declaration, String advice) throws Exception {
-        String error = error("HiddenField", clean(), "@KafkaEvent public " + declaration);
+        String error = error("HiddenField", clean(), "@KafkaEvent(byName = false) public " + declaration);
 
         assertTrue(
                 error.matches(".*\\. If it must not be stored, " + advice + ".*Otherwise write `@KafkaField`.*"),
@@ -119,7 +119,9 @@ class EventChoicesTest extends AdviceFixture {
         build(clean(), events.formatted(""));
 
         String error = error(
-                "HiddenField", clean(), "@KafkaEvent record Login(User user) {} " + events.formatted("@JsonIgnore"));
+                "HiddenField",
+                clean(),
+                "@KafkaEvent(byName = false) record Login(User user) {} " + events.formatted("@JsonIgnore"));
 
         assertEquals("@KafkaField", Page.code(error).get(0));
     }
@@ -145,7 +147,7 @@ class EventChoicesTest extends AdviceFixture {
     @Test
     void serializersThatOnlyFormatAreAccepted() throws Exception {
         build(clean(), """
-                @KafkaEvent public record Order(
+                @KafkaEvent(byName = false) public record Order(
                         @JsonSerialize(using = Iso.class) Long id,
                         @JsonSerialize(using = Iso.class) java.time.Instant at,
                         @JsonSerialize(using = ToStringSerializer.class) String text) {}
@@ -158,7 +160,7 @@ class EventChoicesTest extends AdviceFixture {
         assertCompiles(
                 library,
                 source("lib.User", "public record User(@com.fasterxml.jackson.annotation.JsonIgnore String hash) {}"));
-        String event = " @KafkaEvent public record Order(lib.User user %s) {}";
+        String event = " @KafkaEvent(byName = false) public record Order(lib.User user %s) {}";
 
         String edit = Page.code(error("HiddenField", clean().with(library), event.formatted("")))
                 .get(0);
@@ -170,7 +172,7 @@ class EventChoicesTest extends AdviceFixture {
     @Test
     void aSuppressionSurvivesABuildThatCompilesOnlyTheEvent() throws Exception {
         Workspace workspace = withJackson(clean());
-        JavaFileObject event = source("shop.Order", "@KafkaEvent public record Order(Link link) {}");
+        JavaFileObject event = source("shop.Order", "@KafkaEvent(byName = false) public record Order(Link link) {}");
         assertCompiles(workspace, event, source("shop.Link", """
                 public class Link {
                     public String id;
@@ -214,13 +216,13 @@ class EventChoicesTest extends AdviceFixture {
     @Test
     void theLockIsRequestedOnlyAfterTheChoicesThatItWouldTakeForNew() throws Exception {
         String messages = """
-                @KafkaEvent public record Order(%s @JsonIgnore String tenant) {}
+                @KafkaEvent(byName = false) public record Order(%s @JsonIgnore String tenant) {}
                 @KafkaMessage(type = MessageType.REQUEST, apiKey = 1100, versions = "0" %s)
                 record AuditRequest(java.time.Instant since) {}
                 """;
-        String adapter = ", adapters = dev.wirecord.type.MillisInstant.class";
+        String adapter = ", flexible = \"none\", adapters = dev.wirecord.type.MillisInstant.class";
 
-        error("InstantPrecision", unlocked(NO_LOCK_FILE), messages.formatted("@KafkaField", ""));
+        error("DefaultUnstated", unlocked(NO_LOCK_FILE), messages.formatted("@KafkaField", ""));
         error("HiddenField", unlocked(NO_LOCK_FILE), messages.formatted("", adapter));
         String stated = messages.formatted("@KafkaField", adapter);
         String error = error("EventWithoutLock", unlocked(NO_LOCK_FILE), stated);
@@ -236,7 +238,7 @@ class EventChoicesTest extends AdviceFixture {
                 .withOption("-Awirecord.lock.mode=strict")
                 .withOption("-Awirecord.lock.base=" + lock());
 
-        build(workspace, "@KafkaEvent public record Order(int qty) {}");
+        build(workspace, "@KafkaEvent(byName = false) public record Order(int qty) {}");
 
         assertFalse(Files.exists(Path.of("none")));
     }
@@ -245,7 +247,7 @@ class EventChoicesTest extends AdviceFixture {
     void testSourcesAndCopiesNeedNoLock() throws Exception {
         Path schemas = folder.resolve("schemas");
         Workspace tests = new Workspace(Files.createDirectory(folder.resolve("test-classes"))).withOption(NO_LOCK_FILE);
-        build(tests, "@KafkaEvent public class Order { public int qty; }");
+        build(tests, "@KafkaEvent(byName = false) public class Order { public int qty; }");
         build(clean("-Awirecord.export=" + schemas), "@KafkaEvent(byName = true) public record Order(int qty) {}");
 
         build(
@@ -256,9 +258,9 @@ class EventChoicesTest extends AdviceFixture {
     @Test
     void anInheritedLockIsAnErrorOnlyForEvents() throws Exception {
         Workspace library = clean();
-        assertCompiles(library, source("lib.Ping", "@KafkaEvent public record Ping(String id) {}"));
+        assertCompiles(library, source("lib.Ping", "@KafkaEvent(byName = false) public record Ping(String id) {}"));
 
-        error("LockNotApplied", clean().with(library), "@KafkaEvent public record Order(int qty) {}");
+        error("LockNotApplied", clean().with(library), "@KafkaEvent(byName = false) public record Order(int qty) {}");
         assertNotes(List.of("[LockNotApplied]"), clean().with(library), order("0", "int qty", ""));
     }
 }

@@ -51,7 +51,7 @@ class EvolutionPageTest extends OrderFixture {
             ```java
             enum Status { @KafkaCode(0) NEW, @KafkaCode(1) PAID }
 
-            @KafkaEvent
+            @KafkaEvent(byName = false)
             record Order(int cents, OpenEnum<Status> status, TaggedFields unknown) {}
             ```
             ```java
@@ -60,7 +60,7 @@ class EvolutionPageTest extends OrderFixture {
 
             ## Add a field
             ```java
-            @KafkaEvent
+            @KafkaEvent(byName = false)
             record Order(int cents, OpenEnum<Status> status, @KafkaField(tag = 0) boolean gift, TaggedFields unknown) {}
             ```
             ```java
@@ -69,7 +69,7 @@ class EvolutionPageTest extends OrderFixture {
             old.rewrite("0001 000000fa 010100 01000101");  // 0001 000000fa 010100 01000101
             ```
             ```java
-            @KafkaEvent(versions = "1-2")
+            @KafkaEvent(byName = false, versions = "1-2")
             record Order(
                     int cents,
                     OpenEnum<Status> status,
@@ -86,7 +86,7 @@ class EvolutionPageTest extends OrderFixture {
 
             ## Remove a field
             ```java
-            @KafkaEvent
+            @KafkaEvent(byName = false)
             record Order(int cents, TaggedFields unknown) {
                 @KafkaRetired record Retired(@KafkaField(after = "cents") OpenEnum<Status> status) {}
             }
@@ -108,7 +108,7 @@ class EvolutionPageTest extends OrderFixture {
 
             ## Keep the old constructor
             ```java
-            @KafkaEvent
+            @KafkaEvent(byName = false)
             record Order(int cents, OpenEnum<Status> status, @KafkaField(tag = 0) boolean gift, TaggedFields unknown) {
                 public Order(int cents, OpenEnum<Status> status, TaggedFields unknown) {
                     this(cents, status, false, unknown);

@@ -26,7 +26,7 @@ class FirstAdviceTest extends LockFixture {
 
     private static JavaFileObject order(String members) {
         return source("shop.Order", """
-                @KafkaEvent public class Order {
+                @KafkaEvent(byName = false) public class Order {
                     static final long LIMIT = 60 * 1000;
                     public enum Speed { SLOW, FAST }
                     public TaggedFields unknown;
@@ -109,7 +109,8 @@ class FirstAdviceTest extends LockFixture {
     @Test
     void theInitializerOfACompiledClassIsUnknown() throws IOException {
         JavaFileObject event = source(
-                "shop.Order", "@KafkaEvent public class Order extends lib.Base { public TaggedFields unknown; }");
+                "shop.Order",
+                "@KafkaEvent(byName = false) public class Order extends lib.Base { public TaggedFields unknown; }");
         assertCompiles(clean(), source("lib.Base", "public class Base {}"), event);
         Workspace library = new Workspace(Files.createDirectory(folder.resolve("library")));
         assertCompiles(library, source("lib.Base", "public class Base { @KafkaField(tag = 0) public int count; }"));

@@ -32,7 +32,9 @@ class LockedClassesTest extends LockFixture {
     }
 
     private static JavaFileObject event(String name, String members) {
-        return source("shop." + name, "@KafkaEvent public class " + name + " extends lib.Base { " + members + " }");
+        return source(
+                "shop." + name,
+                "@KafkaEvent(byName = false) public class " + name + " extends lib.Base { " + members + " }");
     }
 
     @Test
@@ -130,7 +132,8 @@ class LockedClassesTest extends LockFixture {
         JavaFileObject pair = source(
                 "lib.Pair",
                 "public final class Pair { public final String a, b; public Pair(String b, String a) { this.a = a; this.b = b; } }");
-        JavaFileObject event = source("shop.Order", "@KafkaEvent public record Order(lib.Pair pair) {}");
+        JavaFileObject event =
+                source("shop.Order", "@KafkaEvent(byName = false) public record Order(lib.Pair pair) {}");
         Workspace unnamed = new Workspace(Files.createTempDirectory(folder, "library"));
         Workspace named = new Workspace(Files.createTempDirectory(folder, "library")).withOption("-parameters");
         assertCompiles(unnamed, pair);
@@ -155,7 +158,7 @@ class LockedClassesTest extends LockFixture {
                         "public final class Pair { public final String b, a; public Pair(String b, String a) { this.a = a; this.b = b; } }"));
         Path event = Files.writeString(
                 Files.createDirectory(folder.resolve("shop")).resolve("Order.java"),
-                "package shop; @dev.wirecord.annotation.KafkaEvent public class Order extends lib.Base { public lib.Pair pair; }");
+                "package shop; @dev.wirecord.annotation.KafkaEvent(byName = false) public class Order extends lib.Base { public lib.Pair pair; }");
         String classPath = Stream.concat(
                         Compilations.classPath().stream(),
                         Stream.of(folder.resolve("library").toFile()))

@@ -37,10 +37,7 @@ class LockedNamesTest extends OrderFixture {
     void aNewNameNeedsAReleasedFallbackOrALineInTheLock() throws IOException {
         release(order("0", "S s, T t", "enum S { A } enum T { A, @KafkaUnknown U }"));
         String added = "enum S { A, B } enum T { A, B, @KafkaUnknown U }";
-        assertRejected(
-                "add the line `\"B\"` below the line of S in the block of shop.Order",
-                clean(),
-                order("0", "S s, T t", added));
+        assertRejected("[LockNameNew] B is new in s", clean(), order("0", "S s, T t", added));
         editLock("as enum\n", "as enum\n    \"B\"\n");
         release(order("0", "S s, T t", added), ENUM_CLOSED + " t");
     }

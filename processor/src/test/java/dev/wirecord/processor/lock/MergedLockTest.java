@@ -26,8 +26,8 @@ class MergedLockTest extends OrderFixture {
 
     private static JavaFileObject request(String versions, String components) {
         return withAnnotation(
-                "@KafkaMessage(type = MessageType.REQUEST, apiKey = 7, name = 'OrderRequest', versions = '" + versions
-                        + "')",
+                "@KafkaMessage(type = MessageType.REQUEST, apiKey = 7, name = 'OrderRequest', flexible = 'none', versions = '"
+                        + versions + "')",
                 components,
                 "");
     }

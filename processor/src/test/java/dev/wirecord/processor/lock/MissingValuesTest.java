@@ -120,7 +120,7 @@ class MissingValuesTest extends AdviceFixture {
             """)
     void aNewFieldStatesWhetherOldValuesGetItsInitializer(
             boolean isByName, String field, String initializer, String first, String second) throws Exception {
-        String event = isByName ? BY_NAME : "@KafkaEvent";
+        String event = isByName ? BY_NAME : "@KafkaEvent(byName = false)";
         compile(bean(event, ""));
         String released = Files.readString(lock());
         String annotated = (isByName ? "@KafkaField " : "@(tag = 0) ") + field;

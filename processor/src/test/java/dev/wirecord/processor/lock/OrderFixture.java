@@ -30,7 +30,7 @@ abstract class OrderFixture extends LockFixture {
     }
 
     static JavaFileObject event(String components, String nested) {
-        return withAnnotation("@KafkaEvent", components, nested);
+        return withAnnotation("@KafkaEvent(byName = false)", components, nested);
     }
 
     static JavaFileObject withAnnotation(String annotation, String components, String nested) {

@@ -94,7 +94,7 @@ class RemovedConstantsTest extends OrderFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"@KafkaEvent(byName = true), ''", "@KafkaEvent, #1"})
+    @CsvSource({"@KafkaEvent(byName = true), ''", "@KafkaEvent(byName = false), #1"})
     void aStoredCaseThatBecomesTheFallbackGetsTheSameAdvice(String annotation, String code) throws IOException {
         String sealed = "sealed interface S { " + code.replace('1', '0')
                 + " record A() implements S {} %s record B(TaggedFields t) implements S {} %s }";

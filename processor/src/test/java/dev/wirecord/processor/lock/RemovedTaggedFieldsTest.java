@@ -31,7 +31,7 @@ class RemovedTaggedFieldsTest extends CopyFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             EVENT record Order([TaggedFields t]) {} | Order
-            @KafkaEvent record Order([TaggedFields t]) {} | Order
+            @KafkaEvent(byName = false) record Order([TaggedFields t]) {} | Order
             EVENT class Order { public String a; [public TaggedFields t;] } | Order
             EVENT record Order(L a, List<L> b) { record L([TaggedFields t]) {} } | L
             EVENT record Order(@KafkaField(name = "Old") Map<String, L> a) { record L([TaggedFields t]) {} } | L

@@ -41,7 +41,9 @@ class RepeatedFlexibleTest extends OrderFixture {
 
     @Test
     void eventDiscardsItToo() throws IOException {
-        assertEquals(lockAndSchema("@KafkaEvent", "Long a"), lockAndSchema("@KafkaEvent", "@(flexible = '0+') Long a"));
+        assertEquals(
+                lockAndSchema("@KafkaEvent(byName = false)", "Long a"),
+                lockAndSchema("@KafkaEvent(byName = false)", "@(flexible = '0+') Long a"));
     }
 
     @Test

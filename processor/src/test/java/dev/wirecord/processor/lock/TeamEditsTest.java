@@ -22,7 +22,8 @@ class TeamEditsTest extends LockFixture {
     private static JavaFileObject order(String components, String members) {
         return source(
                 "shop.Order",
-                "@KafkaEvent public record Order(" + components + ", TaggedFields unknown) { " + members + " }");
+                "@KafkaEvent(byName = false) public record Order(" + components + ", TaggedFields unknown) { " + members
+                        + " }");
     }
 
     @Test
@@ -43,7 +44,7 @@ class TeamEditsTest extends LockFixture {
 
     @Test
     void aBlockWhoseRecordIsInADependencyGetsANote() throws IOException {
-        JavaFileObject audit = source("shop.Audit", "@KafkaEvent public record Audit(int id) {}");
+        JavaFileObject audit = source("shop.Audit", "@KafkaEvent(byName = false) public record Audit(int id) {}");
         assertCompiles(clean(), audit, order("String from, String to", ""));
         Workspace events = new Workspace(Files.createTempDirectory(folder, "events"))
                 .withOption("-Awirecord.lock=" + folder.resolve("events.lock"));
@@ -116,7 +117,7 @@ class TeamEditsTest extends LockFixture {
     @Test
     void aTagOfADraftGetsANoteOnceWhenEarlierVersionsGainIt() throws IOException {
         String draft =
-                "@KafkaEvent(versions = \"1-2\", latestVersionUnstable = true) public record Order(Line line) { public record Line(%s int tip, TaggedFields unknown) {} }";
+                "@KafkaEvent(byName = false, versions = \"1-2\", latestVersionUnstable = true) public record Order(Line line) { public record Line(%s int tip, TaggedFields unknown) {} }";
         assertCompiles(clean(), source("shop.Order", draft.formatted("@KafkaField(tag = 0, versions = \"2+\")")));
         JavaFileObject widened = source("shop.Order", draft.formatted("@KafkaField(tag = 0)"));
 

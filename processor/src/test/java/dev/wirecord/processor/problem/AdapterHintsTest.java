@@ -17,7 +17,7 @@ class AdapterHintsTest {
     @Test
     void aListedAdapterWithoutStaticMethodsIsNamed() {
         Compilation compilation = Compilations.compile(Sources.source("org.example.Order", """
-                @KafkaEvent(adapters = Order.Millis.class)
+                @KafkaEvent(byName = false, adapters = Order.Millis.class)
                 record Order(java.util.List<java.util.Date> placed, java.util.Locale locale) {
                     static class Millis {
                         long toWire(java.util.Date date) { return date.getTime(); }
@@ -34,7 +34,7 @@ class AdapterHintsTest {
     void aSecondAdapterResolvesFromWireMethodsWithOneErasure() {
         String source = """
                 import java.util.*;
-                @KafkaEvent(adapters = {%s})
+                @KafkaEvent(byName = false, adapters = {%s})
                 record Order(Locale locale, BitSet flags) {
                     interface First {
                         static List<String> toWire(Locale locale) { return List.of(locale.toLanguageTag()); }
@@ -84,7 +84,7 @@ class AdapterHintsTest {
             @KafkaMessage(type = MessageType.DATA, versions = "0") | ''                                       | true
             @KafkaMessage(type = MessageType.DATA, versions = "0") | @KafkaField(adapter = Result.Code.class) | false
             @KafkaMessage(type = MessageType.DATA, versions = "0") | @SuppressWarnings("wirecord")            | false
-            @KafkaEvent                                            | ''                                       | false
+            @KafkaEvent(byName = false)                            | ''                                       | false
             """)
     void anEnumOfKafkaClientsGetsANoteOnlyAsAStringInAMessage(String message, String field, boolean hasNote) {
         Compilation compilation = Compilations.compile(

@@ -19,14 +19,14 @@ class ClassAdviceTest {
 
     @Test
     void advisesListingLombokIfItHasNotRun() {
-        assertThat(compile("@KafkaEvent @lombok.Value class Order { private String id; }"))
+        assertThat(compile("@KafkaEvent(byName = false) @lombok.Value class Order { private String id; }"))
                 .hadErrorContaining(LIST_LOMBOK);
     }
 
     @Test
     void doesNotAdviseRemovingTheFinalThatLombokHasAdded() {
         Compilation compilation = compile("""
-                @KafkaEvent @lombok.Value class Order {
+                @KafkaEvent(byName = false) @lombok.Value class Order {
                     private final long created = System.nanoTime();
                     @lombok.Generated public long getCreated() { return created; }
                 }
@@ -38,14 +38,14 @@ class ClassAdviceTest {
 
     @Test
     void advisesSealingTheAbstractClassOfAField() {
-        assertThat(compile("@KafkaEvent record Order(Base base) {} abstract class Base {}"))
+        assertThat(compile("@KafkaEvent(byName = false) record Order(Base base) {} abstract class Base {}"))
                 .hadErrorContaining("Or, in an event, declare Base `sealed`");
     }
 
     @Test
     void theAdvisedFallbackOfASealedClassCompiles() {
         String event =
-                "@KafkaEvent abstract sealed class Order { @KafkaCode(0) static final class Placed extends Order {} %s }";
+                "@KafkaEvent(byName = false) abstract sealed class Order { @KafkaCode(0) static final class Placed extends Order {} %s }";
         String note = compile(event.formatted("")).notes().toString();
         String fallback = note.replaceFirst("(?s).*Add `(@KafkaUnknown[^`]*)`.*", "$1")
                 .replace("TaggedFields", "dev.wirecord.type.TaggedFields");

@@ -66,7 +66,7 @@ class FieldWithoutMessageTest {
                 new Workspace(output).with(library).withOption("-Awirecord.lock=" + output.resolve("wire.lock"));
         assertEquals("", application.compile(source("shop.Paid", """
                 import java.util.Currency;
-                @KafkaEvent(adapters = Paid.Currencies.class)
+                @KafkaEvent(byName = false, adapters = Paid.Currencies.class)
                 public record Paid(lib.Money total) {
                     interface Currencies {
                         static String toWire(Currency value) { return value.getCurrencyCode(); }

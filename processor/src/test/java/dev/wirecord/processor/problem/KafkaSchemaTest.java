@@ -328,7 +328,8 @@ class KafkaSchemaTest {
             false | 12   | %s) record HeartbeatResponse(@SuppressWarnings('wirecord') long a) {}
             """)
     void aNoteNeedsKafkasKeyAndName(boolean isNoted, int key, String declaration) throws IOException {
-        String annotation = "@KafkaMessage(type = MessageType.RESPONSE, versions = '0', apiKey = " + key;
+        String annotation =
+                "@KafkaMessage(type = MessageType.RESPONSE, versions = '0', flexible = 'none', apiKey = " + key;
 
         assertEquals(
                 isNoted ? List.of("KafkaFieldDiffers") : List.of(),
@@ -406,7 +407,7 @@ class KafkaSchemaTest {
             false | %s) record OffsetCommitKey(short version, String group, String topic, int partition) {}
             false | %s) record OffsetCommitKey(@(type = WireType.UINT16) int version, String group) {}
             false | %s) record OffsetCommitKey(Prefix prefix, String group) { record Prefix(short version) {} }
-            false | @KafkaEvent record OffsetCommitValue(double a) {}
+            false | @KafkaEvent(byName = false) record OffsetCommitValue(double a) {}
             """)
     void dataNeedsTheExactNameOfACoordinatorsRecordAndNoPrefix(boolean isNoted, String declaration) throws IOException {
         String log = compile(file(declaration.replace("%s", "@KafkaMessage(type = MessageType.DATA, versions = '0'")));

@@ -3,5 +3,5 @@ package dev.wirecord.processor.problem;
 import dev.wirecord.annotation.KafkaEvent;
 
 /** A message on the class path, for the problems whose options name <code>${tests}</code>. */
-@KafkaEvent
+@KafkaEvent(byName = false)
 record MovedMessage() {}

@@ -2,7 +2,6 @@ package dev.wirecord.samples.broker;
 
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
-import dev.wirecord.annotation.MessageType;
 import dev.wirecord.type.TaggedFields;
 import java.util.List;
 
@@ -18,7 +17,7 @@ import java.util.List;
  * @param zkMigrationReady whether the broker could leave ZooKeeper
  * @param taggedFields what newer brokers say and this record does not know
  */
-@KafkaMessage(apiKey = 18, type = MessageType.RESPONSE, versions = "0-3", flexible = "3+")
+@KafkaMessage(apiKey = 18, versions = "0-3", flexible = "3+")
 public record ApiVersionsResponse(
         short errorCode,
         List<ApiVersion> apiKeys,

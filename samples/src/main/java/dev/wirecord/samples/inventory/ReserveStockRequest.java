@@ -2,7 +2,6 @@ package dev.wirecord.samples.inventory;
 
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
-import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.type.TaggedFields;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.UUID;
  * @param priority how urgent it is; 0 is the usual, and costs no byte
  * @param taggedFields what newer peers say and this record does not know
  */
-@KafkaMessage(apiKey = 1001, type = MessageType.REQUEST, versions = "0-3", flexible = "2+")
+@KafkaMessage(apiKey = 1001, versions = "0-3", flexible = "2+")
 public record ReserveStockRequest(
         UUID orderId,
         @KafkaField(versions = "0-1") String customerName,

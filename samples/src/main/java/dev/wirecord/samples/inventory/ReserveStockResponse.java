@@ -2,7 +2,6 @@ package dev.wirecord.samples.inventory;
 
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
-import dev.wirecord.annotation.MessageType;
 import java.util.List;
 
 /**
@@ -12,7 +11,7 @@ import java.util.List;
  * @param reservations what was set aside, in the order of the request's lines
  * @param shelf where to fetch it all, or null when it lies in several places
  */
-@KafkaMessage(apiKey = 1001, type = MessageType.RESPONSE, versions = "0-3", flexible = "2+")
+@KafkaMessage(apiKey = 1001, versions = "0-3", flexible = "2+")
 public record ReserveStockResponse(
         short errorCode,
         List<Reservation> reservations,

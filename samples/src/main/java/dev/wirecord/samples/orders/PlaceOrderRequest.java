@@ -3,7 +3,6 @@ package dev.wirecord.samples.orders;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
-import dev.wirecord.annotation.MessageType;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +16,7 @@ import java.util.Optional;
  * @param timeout the processing timeout, or zero for none
  */
 // tag::readme[]
-@KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0-1", flexible = "0+")
+@KafkaMessage(apiKey = 1002, versions = "0-1", flexible = "0+")
 public record PlaceOrderRequest(
         Map<String, Integer> items,
         Shipping shipping,

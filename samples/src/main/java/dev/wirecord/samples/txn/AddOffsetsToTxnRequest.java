@@ -3,7 +3,6 @@ package dev.wirecord.samples.txn;
 import dev.wirecord.annotation.EntityType;
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
-import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.KafkaRequest;
 
 /**
@@ -14,7 +13,7 @@ import dev.wirecord.codec.KafkaRequest;
  * @param producerEpoch the epoch of that producer id
  * @param groupId the group whose offsets are to join
  */
-@KafkaMessage(apiKey = 25, type = MessageType.REQUEST, versions = "0-4", flexible = "3+", listeners = "broker")
+@KafkaMessage(apiKey = 25, versions = "0-4", flexible = "3+", listeners = "broker")
 public record AddOffsetsToTxnRequest(
         @KafkaField(versions = "0+", entityType = EntityType.TRANSACTIONAL_ID)
         String transactionalId,

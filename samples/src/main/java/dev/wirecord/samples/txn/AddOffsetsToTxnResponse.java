@@ -2,7 +2,6 @@ package dev.wirecord.samples.txn;
 
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
-import dev.wirecord.annotation.MessageType;
 
 /**
  * Says whether the offsets joined.
@@ -10,7 +9,7 @@ import dev.wirecord.annotation.MessageType;
  * @param throttleTimeMs how many milliseconds the broker held the request back because of a quota
  * @param errorCode why it failed, or 0
  */
-@KafkaMessage(apiKey = 25, type = MessageType.RESPONSE, versions = "0-4", flexible = "3+")
+@KafkaMessage(apiKey = 25, versions = "0-4", flexible = "3+")
 public record AddOffsetsToTxnResponse(
         @KafkaField(versions = "0+") int throttleTimeMs,
         @KafkaField(versions = "0+") short errorCode) {}

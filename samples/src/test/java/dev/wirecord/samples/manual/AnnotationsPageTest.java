@@ -110,11 +110,11 @@ class AnnotationsPageTest {
 
     @Test
     void suppressionOnAComponentHidesWarningsButNotErrors() throws IOException {
-        String unused = "@KafkaField(versions = \"5+\") int field";
+        String unused = "@KafkaField(versions = \"none\") int field";
         String suppress = "@SuppressWarnings(\"wirecord\") ";
 
         assertEquals(
-                List.of("WARNING VersionsOutsideMessage"),
+                List.of("WARNING VersionsNever"),
                 CompiledMessage.of(directory, unused).diagnostics());
         assertEquals(List.of(), CompiledMessage.of(directory, suppress + unused).diagnostics());
         assertEquals(

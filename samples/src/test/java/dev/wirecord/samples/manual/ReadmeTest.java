@@ -28,7 +28,6 @@ class ReadmeTest {
 
     private static final Page README = Page.readme();
     private static final Page GENERATED_CODE = Page.read("reference/generated-code.md");
-    private static final Page CATALOG = Page.read("reference/kafka.md");
     private static final Path ORDERS = Path.of("src/main/java/dev/wirecord/samples/orders");
 
     @Test
@@ -54,7 +53,8 @@ class ReadmeTest {
         String expected = "02" + "04746561" + "00000002" + "00" // one entry: "tea", 2, no tagged fields
                 + "01" // EXPRESS
                 + "0567696674" // "gift"
-                + "01" + "0008" + "0000000000007530" // one tagged field: tag 0, 8 bytes, 30,000 ms
+                + "01" + "000d" // one tagged field: tag 0, 13 bytes
+                + "000000000000001e" + "00000000" + "00" // 30 seconds, 0 nanoseconds, no tagged fields
                 + "\nPlaceOrderRequest[items={tea=2}, shipping=EXPRESS, note=Optional[gift], timeout=PT30S]\n";
 
         assertEquals(expected, outputOf(OrderSample::main));
@@ -114,7 +114,6 @@ class ReadmeTest {
     @Test
     void versionsAreThoseOfTheBuild() throws IOException {
         String build = versions(Files.readString(Path.of("pom.xml"))).get(0);
-        assertEquals(List.of(build), versions(CATALOG.text()));
         assertTrue(README.text().contains("The version is " + build + "."));
         assertEquals(
                 List.of(build),

@@ -107,7 +107,7 @@ class TypesPageTest {
         }
     }
 
-    @KafkaEvent(adapters = Locales.class)
+    @KafkaEvent(byName = false, adapters = Locales.class)
     record Translated(List<Locale> languages) {}
     // end::adapter[]
 
@@ -140,7 +140,7 @@ class TypesPageTest {
     record CustomerRecord(String id, int points) {}
 
     @SuppressWarnings("wirecord") // This test takes the place of a wire lock.
-    @KafkaEvent(versions = "1-2")
+    @KafkaEvent(byName = false, versions = "1-2")
     static class Roles {
         @KafkaField(tag = 0, nullable = "none")
         final List<String> tagged = new ArrayList<>(List.of("guest"));
@@ -155,10 +155,10 @@ class TypesPageTest {
         final List<String> initiallyEmpty = new ArrayList<>();
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Shipped(Long id, String source, int count, Instant at) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface OrderEvent {
         @KafkaCode(0)
         record Placed(String customer) implements OrderEvent {}

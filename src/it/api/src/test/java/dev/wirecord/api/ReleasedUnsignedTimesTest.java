@@ -308,7 +308,7 @@ class ReleasedUnsignedTimesTest {
                 package org.example.delivery;
                 import dev.wirecord.annotation.*;
                 import java.time.LocalDate;
-                @KafkaEvent record Delivery(%s) {
+                @KafkaEvent(byName = false) record Delivery(%s) {
                     record Shared(%s) {}
                     record Retired() { @KafkaRetired record Old(@KafkaField(after = "") Shared old) {} }
                 }
@@ -351,7 +351,7 @@ class ReleasedUnsignedTimesTest {
                 package org.example.delivery;
                 import dev.wirecord.annotation.*;
                 import java.time.LocalDate;
-                @KafkaEvent record Delivery() {
+                @KafkaEvent(byName = false) record Delivery() {
                     record Released(%s, String id) {}
                     @KafkaRetired record Old(@KafkaField(after = "", nullable = "none") Released old) {}
                 }

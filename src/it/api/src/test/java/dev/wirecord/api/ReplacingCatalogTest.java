@@ -63,7 +63,7 @@ class ReplacingCatalogTest {
 
     private static String request(int apiKey, String name, String record) {
         return """
-                @KafkaMessage(apiKey = %d, name = "%s", type = MessageType.REQUEST, versions = "0")
+                @KafkaMessage(apiKey = %d, name = "%s", type = MessageType.REQUEST, versions = "0", flexible = "none")
                 record %s(String groupId, int generationId, String memberId) {}
                 """.formatted(apiKey, name, record);
     }

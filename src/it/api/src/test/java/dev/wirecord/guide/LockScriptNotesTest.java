@@ -125,7 +125,7 @@ class LockScriptNotesTest extends LockScriptFixture {
     @Test
     void listsANewConstantOnceForAllEvents() throws Exception {
         String events = IntStream.rangeClosed(1, 5)
-                .mapToObj(i -> "@KafkaEvent record E" + i + "(Status status) {}")
+                .mapToObj(i -> "@KafkaEvent(byName = false) record E" + i + "(Status status) {}")
                 .collect(Collectors.joining());
         write("Status status", events + "enum Status { OPEN }");
         commit("mvn compile");
@@ -187,7 +187,7 @@ class LockScriptNotesTest extends LockScriptFixture {
 
     @Test
     void listsAnOverriddenFieldAndADeletedMessage() throws Exception {
-        write("@KafkaField(tag = 0) String coupon", "@KafkaEvent record Refund(int cents) {}");
+        write("@KafkaField(tag = 0) String coupon", "@KafkaEvent(byName = false) record Refund(int cents) {}");
         commit("mvn compile");
         write("", "");
         commit(

@@ -34,8 +34,8 @@ final class ChangingSources {
             new Kind("NullableLater", CLASSIC, "1+", false, false),
             new Kind("Tagged", FLEXIBLE, "", true, false),
             new Kind("TaggedNullable", FLEXIBLE, "0+", true, false),
-            new Kind("ByPosition", "@KafkaEvent", "", false, false),
-            new Kind("RequiredBean", "@KafkaEvent", "none", false, true),
+            new Kind("ByPosition", "@KafkaEvent(byName = false)", "", false, false),
+            new Kind("RequiredBean", "@KafkaEvent(byName = false)", "none", false, true),
             new Kind("ByName", "@KafkaEvent(byName = true)", "", false, false),
             new Kind("WideBean", "@KafkaEvent(byName = true)", "", false, true));
 

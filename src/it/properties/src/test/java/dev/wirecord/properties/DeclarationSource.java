@@ -178,7 +178,7 @@ final class DeclarationSource {
                     .collect(Collectors.joining(
                             ", ",
                             "@KafkaEvent(" + versions.replace("versions = \"1\", ", "") + "adapters = {",
-                            "}" + draft + (identity == Identity.POSITION ? "" : ", byName = true")
+                            "}" + draft + ", byName = " + (identity != Identity.POSITION)
                                     + (identity == Identity.FIELD_NAME_WITHOUT_TYPE_ID ? ", typeId = false" : "")
                                     + ")\n"));
         }
@@ -186,7 +186,7 @@ final class DeclarationSource {
                 .formatted(
                         declaration.apiKey() < 0
                                 ? "DATA"
-                                : "REQUEST, adapters = dev.wirecord.type.MillisInstant.class, apiKey = "
+                                : "REQUEST, adapters = {dev.wirecord.type.MillisInstant.class, dev.wirecord.type.MillisDuration.class}, apiKey = "
                                         + declaration.apiKey(),
                         declaration.versions(),
                         declaration.flexible(),

@@ -39,7 +39,7 @@ class SplitCodecsTest {
     @Test
     void aCodecWithAMapRepairsObscuredNames() throws Exception {
         String source = """
-                @KafkaEvent
+                @KafkaEvent(byName = false)
                 public class Order {
                     public Map<String, String> labels;
                     private String TaggedFields;

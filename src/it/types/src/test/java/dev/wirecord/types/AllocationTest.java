@@ -56,7 +56,7 @@ class AllocationTest {
             @KafkaField(tag = 0) Long parcels,
             @KafkaField(tag = 1) Instant left) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Route(List<Stop> stops) {}
 
     @Test
@@ -92,7 +92,7 @@ class AllocationTest {
         assertAtMost(0, written(Leases.class, new Leases(Collections.nCopies(COUNT, lease))));
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Prices(List<BigDecimal> all) {}
 
     @Test
@@ -110,7 +110,7 @@ class AllocationTest {
 
     record Paint(Color plain, OpenEnum<Color> open) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Paints(List<Paint> all) {}
 
     @Test
@@ -139,7 +139,7 @@ class AllocationTest {
         record Other(TaggedFields fields) implements Step {}
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Steps(List<Step> all) {}
 
     @Test

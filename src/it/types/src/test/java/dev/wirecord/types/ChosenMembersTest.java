@@ -34,7 +34,7 @@ class ChosenMembersTest {
         return new AssertionError("the codec has called another overload");
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Price {
         final long cents;
         private int quantity;
@@ -72,7 +72,7 @@ class ChosenMembersTest {
         assertEquals(3, price.getQuantity());
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Offer(@KafkaField(nullable = "none") Price price) {}
 
     @Test
@@ -108,7 +108,7 @@ class ChosenMembersTest {
         assertEquals(3, decode(Retries.class, 1, "00").getLimit());
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Range {
         private byte from;
         private byte to;
@@ -140,7 +140,7 @@ class ChosenMembersTest {
         assertEquals(1, decode(Range.class, 1, "01 02 00").getFrom());
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Point {
         final byte x;
         final byte y;
@@ -168,7 +168,7 @@ class ChosenMembersTest {
         assertEquals(2, point.y);
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Batch {
         final byte id;
         final List<String> items;
@@ -188,7 +188,7 @@ class ChosenMembersTest {
         assertEquals(7, decode(Batch.class, 1, "07 01 00").id);
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Labels {
         private final List<String> names;
         private Set<String> tags = Set.of();
@@ -226,7 +226,7 @@ class ChosenMembersTest {
         assertEquals(Set.of("b"), labels.getTags());
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Cart {
         final List<String> items;
         String[] notes = {};
@@ -285,7 +285,7 @@ class ChosenMembersTest {
         private static final String id = "private";
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Invoice extends Document implements Stateful {
         static byte revision = 9;
         static final List<String> tags = new ArrayList<>();
@@ -360,7 +360,7 @@ class ChosenMembersTest {
         }
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Counts(
             @KafkaField(adapter = Narrowing.class) long total,
 

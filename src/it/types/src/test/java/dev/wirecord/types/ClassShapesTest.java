@@ -36,7 +36,7 @@ class ClassShapesTest {
         String value();
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Finals {
         final DayOfWeek day = DayOfWeek.MONDAY;
         private final List<String> items = new ArrayList<>(List.of("initial"));
@@ -64,7 +64,7 @@ class ClassShapesTest {
     @KafkaEvent(byName = true)
     record NamedFinals(Finals value) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Cased {
         @KafkaField(name = "Other")
         byte Size;
@@ -137,7 +137,7 @@ class ClassShapesTest {
         });
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Guarded {
         private final List<String> items = new ArrayList<>();
 
@@ -146,7 +146,7 @@ class ClassShapesTest {
         }
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Stubborn {
         final List<String> fixed = List.of();
         final List<String> ignored = new ArrayList<>();
@@ -213,7 +213,7 @@ class ClassShapesTest {
         }
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Created(Transfer transfer, Amount amount, States states) {}
 
     @KafkaEvent(byName = true)
@@ -239,7 +239,7 @@ class ClassShapesTest {
         }
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Released {
         String id;
 
@@ -272,7 +272,7 @@ class ClassShapesTest {
     // The variable has the name of another one in the superclass.
     abstract static class TextEnvelope<K> extends Envelope<String, K> {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Counts extends TextEnvelope<Byte> {}
 
     @KafkaEvent(byName = true)
@@ -289,7 +289,7 @@ class ClassShapesTest {
         assertEquals(List.of((byte) 7), copy(NamedCounts.class, named).getValues());
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     abstract static sealed class BaseEvent {
         byte source;
     }
@@ -312,7 +312,7 @@ class ClassShapesTest {
         }
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Batch(List<BaseEvent> events) {}
 
     @Test

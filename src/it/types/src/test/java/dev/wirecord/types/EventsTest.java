@@ -42,10 +42,10 @@ import org.junit.jupiter.api.Test;
 class EventsTest {
 
     /** An order. */
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Order(Long id, String source, int count, Instant at) {}
 
-    @KafkaEvent(name = "NextOrder", versions = "1-3", latestVersionUnstable = true)
+    @KafkaEvent(byName = false, name = "NextOrder", versions = "1-3", latestVersionUnstable = true)
     record Grown(
             Long id,
             String source,
@@ -63,7 +63,7 @@ class EventsTest {
     @KafkaStruct(name = "Position")
     record Line(@Nullable String sku, Duration wait_for) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @SuppressWarnings("ArrayRecordComponent") // the array is always null
     record References(
             UUID id,
@@ -76,7 +76,7 @@ class EventsTest {
             Line line,
             Payment payment) {}
 
-    @KafkaEvent(versions = "1-2")
+    @KafkaEvent(byName = false, versions = "1-2")
     record Overrides(
             @KafkaField(nullable = "none") Instant required,
 
@@ -89,23 +89,23 @@ class EventsTest {
             @KafkaField(absent = "-1") Short reserved,
             Optional<String> optional) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Delay(Duration time) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Closed(Status status, DayOfWeek day) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Open(OpenEnum<Status> status, OpenEnum<DayOfWeek> day, TaggedFields unknown) {}
 
     @NullMarked
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Marked(String required, @Nullable String optional) {}
 
     record Shared(String name, Instant at) {}
 
     // Its name and position come before those of the message.
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Audit(Shared shared, Sent sent, Delay delay) {}
 
     /** Not an event. [wirecord: event] */

@@ -61,10 +61,10 @@ class FailureFrameTest {
             short small,
             @KafkaField(versions = "1+", ignorable = true) int large) {}
 
-    @KafkaMessage(type = MessageType.REQUEST, apiKey = 1873, versions = "0-1")
+    @KafkaMessage(type = MessageType.REQUEST, apiKey = 1873, versions = "0-1", flexible = "none")
     record GrowingRequest() {}
 
-    @KafkaMessage(type = MessageType.RESPONSE, apiKey = 1873, versions = "0-1")
+    @KafkaMessage(type = MessageType.RESPONSE, apiKey = 1873, versions = "0-1", flexible = "none")
     record GrowingResponse(Size size) {}
 
     private static final Map<String, Integer> KEYS = Map.of("Stock", 1870, "Balance", 1871, "Count", 1872);

@@ -106,7 +106,7 @@ class GeneratedFastPathsTest {
         malformed(LateTag.class, 0, hex);
     }
 
-    @KafkaMessage(apiKey = 1778, type = MessageType.REQUEST, versions = "0-1")
+    @KafkaMessage(apiKey = 1778, type = MessageType.REQUEST, versions = "0-1", flexible = "none")
     record LookupRequest(@KafkaField(nullable = "0") String name) {}
 
     @Test

@@ -28,7 +28,7 @@ class HelperNamesTest {
         }
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Moved(
             @KafkaField(nullable = "none") Address oldAddress,
             int newAddress,
@@ -63,7 +63,7 @@ class HelperNamesTest {
                         .toList());
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Relocated(
             @KafkaField(nullable = "none") Street oldStreet,
             @KafkaField(nullable = "none") Street newStreet) {}
@@ -86,7 +86,7 @@ class HelperNamesTest {
         boolean isDefault;
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Form(@KafkaField(tag = 0, nullable = "none") Field field) {}
 
     @Test
@@ -97,7 +97,7 @@ class HelperNamesTest {
         assertEquals("0100020100", encode(form, 1));
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static final class Links {
         byte url;
 
@@ -127,7 +127,7 @@ class HelperNamesTest {
         String text;
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Parcel(Code code, Postcode postcode) {}
 
     @Test

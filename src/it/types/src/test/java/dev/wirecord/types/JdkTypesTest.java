@@ -29,7 +29,7 @@ class JdkTypesTest {
             Timestamp at,
             BigInteger number) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Mined(Date day, Timestamp at, BigInteger number, Map<Date, BigInteger> fees) {}
 
     static final class Seconds {

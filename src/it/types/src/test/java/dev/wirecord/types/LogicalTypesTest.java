@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 class LogicalTypesTest {
 
-    @KafkaMessage(apiKey = 1500, type = MessageType.REQUEST, versions = "0")
+    @KafkaMessage(apiKey = 1500, type = MessageType.REQUEST, versions = "0", flexible = "none")
     record PingRequest(int count) implements KafkaRequest<PingResponse> {}
 
     /**
@@ -43,15 +43,15 @@ class LogicalTypesTest {
      * @param marker [wirecord: error-code]
      * @param codes Enum codes: 5 = FIVE.
      */
-    @KafkaMessage(apiKey = 1500, type = MessageType.RESPONSE, versions = "0")
+    @KafkaMessage(apiKey = 1500, type = MessageType.RESPONSE, versions = "0", flexible = "none")
     record PingResponse(short errorCode, short retries, short sentence, short marker, byte codes) {}
 
-    @KafkaMessage(apiKey = 1501, type = MessageType.REQUEST, versions = "0")
+    @KafkaMessage(apiKey = 1501, type = MessageType.REQUEST, versions = "0", flexible = "none")
     record OpenRequest(List<String> doors) implements KafkaRequest<OpenResponse> {}
 
     record Door(String name, KafkaError error) {}
 
-    @KafkaMessage(apiKey = 1501, type = MessageType.RESPONSE, versions = "0")
+    @KafkaMessage(apiKey = 1501, type = MessageType.RESPONSE, versions = "0", flexible = "none")
     record OpenResponse(Set<Door> doors, DayOfWeek day, ZonedDateTime at) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0")

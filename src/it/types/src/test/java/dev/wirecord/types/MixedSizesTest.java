@@ -33,10 +33,10 @@ class MixedSizesTest {
 
     private static final int KEY = 20_490;
 
-    @KafkaMessage(type = MessageType.REQUEST, apiKey = KEY, versions = "0")
+    @KafkaMessage(type = MessageType.REQUEST, apiKey = KEY, versions = "0", flexible = "none")
     record SamplesRequest(List<Long> samples) {}
 
-    @KafkaMessage(type = MessageType.RESPONSE, apiKey = KEY, versions = "0")
+    @KafkaMessage(type = MessageType.RESPONSE, apiKey = KEY, versions = "0", flexible = "none")
     record SamplesResponse(List<Long> samples) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0")

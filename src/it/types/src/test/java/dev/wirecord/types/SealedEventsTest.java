@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** {@code @KafkaEvent} on a sealed interface. */
 class SealedEventsTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface OrderEvent {
         @KafkaCode(0)
         record Placed(String customer) implements OrderEvent {}
@@ -39,7 +39,7 @@ class SealedEventsTest {
     }
 
     /** The next generation of {@link OrderEvent}, with cases that are not nested in it. */
-    @KafkaEvent(name = "NextOrderEvent", versions = "1-2")
+    @KafkaEvent(byName = false, name = "NextOrderEvent", versions = "1-2")
     sealed interface Next permits Placed, Paid, Shipped, Other {}
 
     @KafkaCode(0)
@@ -54,7 +54,7 @@ class SealedEventsTest {
     @KafkaUnknown
     record Other(TaggedFields fields) implements Next {}
 
-    @KafkaEvent(versions = "1-2")
+    @KafkaEvent(byName = false, versions = "1-2")
     record Envelope(@KafkaField(nullable = "none") Next value) {}
 
     private static final MessageCodec<OrderEvent> OLD = codec(OrderEvent.class);

@@ -196,7 +196,9 @@ class SerializationTest {
         // Adapters, helpers, serialization internals, and the types that have their own tests below.
         Set<String> others = Set.of(
                 "Changes",
+                "ExactDuration",
                 "ExactInstant",
+                "MillisDuration",
                 "MillisInstant",
                 "Origin",
                 "LongText",

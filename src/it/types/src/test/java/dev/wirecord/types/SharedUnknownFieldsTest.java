@@ -32,13 +32,13 @@ class SharedUnknownFieldsTest {
     @KafkaEvent(byName = true)
     record Invoiced(Address address) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Shipped(Address address) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "1", flexible = "0+")
     record Label(Address address) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Route(Set<Address> addresses) {}
 
     private static final Address NEWER = new Address("Oslo", TaggedFields.of(TaggedField.of(3, (byte) 1, (byte) 0)));

@@ -24,7 +24,7 @@ class SmallBodyTest {
         SECONDS
     }
 
-    @KafkaMessage(apiKey = 1777, type = MessageType.REQUEST, versions = "0")
+    @KafkaMessage(apiKey = 1777, type = MessageType.REQUEST, versions = "0", flexible = "none")
     record WaitRequest(Unit unit, short count) {
         WaitRequest {
             if (count < 1) {

@@ -12,7 +12,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** {@link InvoiceIssued}, declared for size: with enum codes, required fields, and adapters to cents and microseconds. */
-@KafkaEvent(adapters = {CompactInvoice.Cents.class, CompactInvoice.Micros.class})
+@KafkaEvent(
+        byName = false,
+        adapters = {CompactInvoice.Cents.class, CompactInvoice.Micros.class})
 public record CompactInvoice(
         @KafkaField(nullable = "none") UUID id,
         @Nullable UUID orderId,

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A nested event that consists mostly of ids, times, decimals and enums. */
-@KafkaEvent
+@KafkaEvent(byName = false)
 public record InvoiceIssued(
         UUID id,
         @Nullable UUID orderId,

@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** {@link OrderPlaced} as mutable classes. */
-@KafkaEvent(versions = "1-2")
+@KafkaEvent(byName = false, versions = "1-2")
 @SuppressWarnings("wirecord") // A benchmark stores nothing, so it needs no lock.
 public class OrderBean {
     public @Nullable UUID eventId;

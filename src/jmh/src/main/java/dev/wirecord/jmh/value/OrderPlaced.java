@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A business event that has gained a version and a tag. */
-@KafkaEvent(versions = "1-2")
+@KafkaEvent(byName = false, versions = "1-2")
 public record OrderPlaced(
         UUID eventId,
         String orderId,

@@ -41,7 +41,7 @@ final class TimeMappings {
                     ENUM,
                     ERROR_CODE,
                     FLOAT32,
-                    URI,
+                    URI, CURRENCY, ZONE_ID, ZONE_OFFSET, YEAR_MONTH, MONTH_DAY, PERIOD,
                     TEXT,
                     JSON,
                     JSON_NON_NULL,

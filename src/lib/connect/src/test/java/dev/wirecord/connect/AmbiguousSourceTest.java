@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that a source's value with two meanings is rejected, and is accepted if its schema decides. */
 class AmbiguousSourceTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Opening(LocalTime column) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Attribute(@KafkaField(adapter = AsJson.class) Object column) {}
 
     private static final long MICROS = 34_200_000_000L;

@@ -42,7 +42,7 @@ class ColumnNamesTest {
     @KafkaEvent(byName = true)
     record Renamed(@KafkaField(name = "Reference") @Nullable String orderId) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record ByPosition(String orderId) {}
 
     private static Map<String, @Nullable Object> row(@Nullable Object... namesAndValues) {

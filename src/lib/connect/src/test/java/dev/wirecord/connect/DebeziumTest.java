@@ -71,7 +71,7 @@ class DebeziumTest {
              "payload": {"ts_ms": 1798536846423}}
             """;
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Row(
             String first_name,
             Instant placed,

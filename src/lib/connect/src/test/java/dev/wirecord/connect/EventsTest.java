@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class EventsTest {
 
     // Version 0 shows that the default range starts at 1.
-    @KafkaEvent(versions = "0-1", adapters = AsJson.class)
+    @KafkaEvent(byName = false, versions = "0-1", adapters = AsJson.class)
     record Run(
             Long id,
             DayOfWeek day,
@@ -66,7 +66,7 @@ class EventsTest {
         assertRoundTrip(Collections.nCopies(8, null), new EventsTest_RunBuilder().build());
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @SuppressWarnings("wirecord") // It has no wire lock.
     static class Retry {
         int delay;

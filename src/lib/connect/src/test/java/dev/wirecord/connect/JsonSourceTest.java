@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Sources that parse JSON, as Debezium's outbox router does, must write the bytes of {@code SchemaJson}. */
 class JsonSourceTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface Payment {
         @KafkaUnknown
         record Other(TaggedFields fields) implements Payment {}
@@ -68,7 +68,7 @@ class JsonSourceTest {
     @SuppressWarnings("wirecord") // There is no wire lock.
     abstract static sealed class Parcel {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @SuppressWarnings("wirecord")
     static final class Wrapped extends Parcel {
         boolean isGift;
@@ -86,13 +86,13 @@ class JsonSourceTest {
     @KafkaValue
     record Origin(Address address) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Labels(Map<String, String> texts, Map<Integer, Address> places) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Wallet(Payment last, List<Payment> all, Map<String, Payment> byName) {}
 
-    @KafkaEvent(adapters = AsJson.class)
+    @KafkaEvent(byName = false, adapters = AsJson.class)
     record Item(Sku sku, Origin origin, OpenEnum<DayOfWeek> day, Long count, Map<String, Object> extra) {}
 
     @KafkaEvent(byName = true)

@@ -62,7 +62,7 @@ class SinkFormatsTest {
         record Card(String token) implements Method {}
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Bill(int id, Method payment, Instant at, LocalDate due, BigDecimal total) {}
 
     static Stream<Object> values() {

@@ -24,16 +24,16 @@ class SinkPitfallsTest {
 
     private static final Instant TIME = Instant.parse("2026-01-31T09:30:00.987654321Z");
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Visit(Instant instant, OffsetDateTime offset) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Original(String note) {}
 
-    @KafkaEvent(name = "Original")
+    @KafkaEvent(byName = false, name = "Original")
     record Renamed(String comment) {}
 
-    @KafkaEvent(name = "Original")
+    @KafkaEvent(byName = false, name = "Original")
     record NameKept(@KafkaField(name = "Note") String comment) {}
 
     @KafkaEvent(byName = true)

@@ -88,7 +88,7 @@ class LinesTest {
     }
 
     // Version 0 shows that the default range starts at 1.
-    @KafkaEvent(versions = "0-1", adapters = AsJson.class)
+    @KafkaEvent(byName = false, versions = "0-1", adapters = AsJson.class)
     record Run(@Nullable Long id, Duration took, URI link, Object input) {}
 
     @Test

@@ -80,7 +80,7 @@ final class Samples {
             return DefaultValues.parse(
                     (ScalarType) type, constants.get(turn % constants.size()).toString());
         }
-        return scalar(field, (ScalarType) type, kind);
+        return kind.isStandardText() ? kind.example() : scalar(field, (ScalarType) type, kind);
     }
 
     private Object scalar(FieldSchema field, ScalarType type, Kind kind) {

@@ -69,7 +69,7 @@ class FormatsTest {
     }
 
     // Version 0 shows that the default range starts at 1.
-    @KafkaEvent(versions = "0-1")
+    @KafkaEvent(byName = false, versions = "0-1")
     record Scanned(String depot, Duration took) {}
 
     @Test

@@ -93,7 +93,7 @@ class TypeInfoTest {
         assertNull(PARCELS.copy(null));
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface Change {
         @KafkaCode(0)
         record Renamed(String name) implements Change {}

@@ -49,7 +49,7 @@ class EditedInputTest {
     }
 
     /** A ticket. */
-    @KafkaEvent(versions = "1-2", latestVersionUnstable = true)
+    @KafkaEvent(byName = false, versions = "1-2", latestVersionUnstable = true)
     record Ticket(
             OpenEnum<Named> open,
             Named closed,
@@ -66,7 +66,7 @@ class EditedInputTest {
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Lookalike(int id) {}
 
-    @KafkaEvent(versions = "1-2", latestVersionUnstable = true)
+    @KafkaEvent(byName = false, versions = "1-2", latestVersionUnstable = true)
     record Ping(TaggedFields unknown) {}
 
     private static final MessageCodec<Ticket> CODEC = EditedInputTest_TicketCodec.INSTANCE;

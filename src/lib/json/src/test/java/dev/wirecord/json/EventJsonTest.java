@@ -2,18 +2,24 @@ package dev.wirecord.json;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaEvent;
+import dev.wirecord.annotation.KafkaField;
+import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.codec.MessageCodec;
+import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.type.TaggedFields;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.Period;
 import java.util.Collection;
+import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +30,7 @@ class EventJsonTest {
 
     record Step(@Nullable Object input, @Nullable JsonNode output) {}
 
-    @KafkaEvent(adapters = AsJson.class)
+    @KafkaEvent(byName = false, adapters = AsJson.class)
     record Run(Long id, Instant at, Duration took, URI link, Map<String, Object> labels, Collection<Step> steps) {}
 
     private static final MessageCodec<Run> CODEC = EventJsonTest_RunCodec.INSTANCE;
@@ -43,7 +49,49 @@ class EventJsonTest {
                         List.of(new Step(true, IntNode.valueOf(2)), new Step(null, null))));
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false, versions = "1-2")
+    record Letter(String id, @KafkaField(versions = "2+") int grams) {}
+
+    @KafkaMessage(apiKey = 1900)
+    record WeighRequest(int grams) {}
+
+    @Test
+    void anEventNeedsNoVersion() {
+        WirecordJson<Letter> json = WirecordJson.of(Letter.class);
+
+        assertEquals("{\"id\":\"a\"}", json.toJson(new Letter("a", 0)));
+        assertEquals("{\"id\":\"a\",\"grams\":5}", json.toJson(new Letter("a", 5)));
+        assertEquals(new Letter("a", 0), json.fromJson("{\"id\":\"a\"}"));
+        assertEquals(new Letter("a", 5), json.fromJson("{\"id\":\"a\",\"grams\":5}"));
+        assertThrows(WirecordJsonException.class, () -> json.fromJson("{\"id\":\"a\",\"gram\":5}"));
+        assertThrows(WirecordJsonException.class, () -> json.fromJson("{"));
+    }
+
+    @KafkaEvent(byName = true)
+    record Fare(Currency currency, Period term) {}
+
+    @Test
+    void aToolStoresAStandardTextAsTheCodecDoesOrRejectsIt() {
+        MessageCodec<Fare> codec = EventJsonTest_FareCodec.INSTANCE;
+        SchemaJson tool = SchemaJson.of(codec.schema());
+
+        assertArrayEquals(
+                codec.encodeWithVersion(new Fare(Currency.getInstance("EUR"), Period.ofDays(14)), 1),
+                tool.fromJson("{\"currency\":\"EUR\",\"term\":\"P2W\"}", 1));
+        assertThrows(WirecordJsonException.class, () -> tool.fromJson("{\"currency\":\"euro\"}", 1));
+    }
+
+    @Test
+    void anotherMessageNeedsAVersion() {
+        WirecordJson<WeighRequest> json = WirecordJson.of(WeighRequest.class);
+
+        assertEquals(
+                "WeighRequest is not a @KafkaEvent, so pass one of its versions, 0",
+                assertThrows(UnsupportedVersionException.class, () -> json.toJson(new WeighRequest(1)))
+                        .getMessage());
+    }
+
+    @KafkaEvent(byName = false)
     sealed interface Change {
         @KafkaCode(0)
         record Renamed(String name) implements Change {}

@@ -36,7 +36,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
+import java.time.Period;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Currency;
 import java.time.ZonedDateTime;
 import java.util.HexFormat;
 import java.util.List;
@@ -71,7 +77,7 @@ class FormatVectorsTest {
 
     record Point(int x) {}
 
-    @KafkaEvent(adapters = AsJson.class)
+    @KafkaEvent(byName = false, adapters = AsJson.class)
     record StoredScalars(
             boolean flag,
             byte tiny,
@@ -90,7 +96,7 @@ class FormatVectorsTest {
             JsonNode node,
             Map<String, Object> labels) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record StoredTimes(
             Instant at,
             Duration took,
@@ -100,6 +106,9 @@ class FormatVectorsTest {
             OffsetDateTime offset,
             ZonedDateTime zoned,
             List<BigDecimal> amounts) {}
+
+    @KafkaEvent(byName = false)
+    record StoredTexts(Currency currency, ZoneId zone, ZoneOffset offset, YearMonth month, MonthDay day, Period term) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
     record Lease(
@@ -112,7 +121,7 @@ class FormatVectorsTest {
 
             @KafkaField(tag = 0, versions = "1+", nullable = "1+") @Nullable Point away) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Sorted(
             Set<String> words,
             Set<Integer> numbers,
@@ -122,7 +131,7 @@ class FormatVectorsTest {
             Set<OpenEnum<Status>> statuses,
             List<OpenEnum<Region>> regions) {}
 
-    @KafkaEvent(versions = "1-3", latestVersionUnstable = true)
+    @KafkaEvent(byName = false, versions = "1-3", latestVersionUnstable = true)
     record Purchase(
             int id,
 
@@ -139,7 +148,7 @@ class FormatVectorsTest {
                 @KafkaField(tag = 1) int pager) {}
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface Payment {
         @KafkaCode(0)
         record Card(String token, @KafkaField(tag = 0) int retries) implements Payment {}
@@ -151,7 +160,7 @@ class FormatVectorsTest {
         record Other(TaggedFields fields) implements Payment {}
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @SuppressWarnings("wirecord") // The vectors take the place of a wire lock.
     static final class Account {
         int number;
@@ -182,7 +191,7 @@ class FormatVectorsTest {
         record Other(TaggedFields fields) implements Delivery {}
     }
 
-    @KafkaEvent(versions = "1-2")
+    @KafkaEvent(byName = false, versions = "1-2")
     record Reading(
             double value,
             @KafkaField(versions = "2+", ignorable = true) int hint,
@@ -194,7 +203,7 @@ class FormatVectorsTest {
             @KafkaField(tag = 5) boolean flag,
             TaggedFields unknown) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Gauge(@KafkaField(tag = 0, defaultValue = "NaN") double limit) {}
 
     @KafkaEvent(byName = true, typeId = false)
@@ -210,12 +219,13 @@ class FormatVectorsTest {
 
     record Entrant(byte rank, String name) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Ranking(Set<Entrant> entrants) {}
 
     private static final List<MessageCodec<?>> CODECS = List.of(
             FormatVectorsTest_StoredScalarsCodec.INSTANCE,
             FormatVectorsTest_StoredTimesCodec.INSTANCE,
+            FormatVectorsTest_StoredTextsCodec.INSTANCE,
             FormatVectorsTest_LeaseCodec.INSTANCE,
             FormatVectorsTest_SortedCodec.INSTANCE,
             FormatVectorsTest_PurchaseCodec.INSTANCE,

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SuppressWarnings({"wirecord", "JavaUtilDate"}) // These classes have no wire lock.
 class JacksonBeansTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Names {
         boolean isGift = true;
         String eTag = "e";
@@ -65,22 +65,22 @@ class JacksonBeansTest {
         public String id = "17";
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Unlisted extends Named {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @JsonTypeName("renamed")
     static class Renamed extends Named {}
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS)
     interface Minimal {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Relative implements Minimal {
         public String id = "17";
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @JsonTypeInfo(use = JsonTypeInfo.Id.CLASS, include = As.WRAPPER_OBJECT)
     static class Wrapper {
         public List<Renamed> parts = List.of(new Renamed());

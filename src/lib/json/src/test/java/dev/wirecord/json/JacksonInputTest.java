@@ -61,7 +61,7 @@ class JacksonInputTest {
         PAID
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record OwnNames(
             String first_name,
             String URL,
@@ -69,7 +69,7 @@ class JacksonInputTest {
             int _id,
             int xPos) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record SingleValues(
             Instant instant,
             Duration duration,
@@ -89,7 +89,7 @@ class JacksonInputTest {
             Map<LocalDate, Optional<Long>> calendar,
             TaggedFields unknown) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record OpenEnums(
             List<OpenEnum<Status>> coded,
             List<OpenEnum<DayOfWeek>> named,
@@ -117,10 +117,10 @@ class JacksonInputTest {
     @KafkaValue
     record Only(Line value) {}
 
-    @KafkaEvent(versions = "1-2")
+    @KafkaEvent(byName = false, versions = "1-2")
     record Wrapped(Sku sku, Ref ref, Optional<Id> id, Lines lines, Skus skus, Only only, Map<Ref, Sku> byRef) {}
 
-    @KafkaEvent(adapters = AsJson.class)
+    @KafkaEvent(byName = false, adapters = AsJson.class)
     record FreeForm(Map<String, Object> labels, Object any, List<Object> many) {}
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1")
@@ -128,7 +128,7 @@ class JacksonInputTest {
             @KafkaField(versions = "0") @Nullable String old,
             @KafkaField(versions = "1+") int added) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
     sealed interface Action {
         @KafkaCode(0)
@@ -157,7 +157,7 @@ class JacksonInputTest {
         record Coins(int count) implements Tip {}
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface Untyped {
         @KafkaCode(0)
         record Paid(int id, long cents, TaggedFields unknown) implements Untyped {}

@@ -23,8 +23,8 @@ class JsonPageTest {
         WirecordJson<Quote> json = WirecordJson.of(Quote.class);
         Quote quote = new Quote(LocalDate.of(1970, 1, 31), new BigDecimal("19.99"));
 
-        String wire = json.toJson(quote, 1);
-        String readable = json.withReadableValues().toJson(quote, 1);
+        String wire = json.toJson(quote);
+        String readable = json.withReadableValues().toJson(quote);
         // end::convert[]
 
         Page page = Page.read("reference/json.md");

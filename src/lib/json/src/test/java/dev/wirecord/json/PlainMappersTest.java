@@ -46,7 +46,7 @@ class PlainMappersTest {
         PAID
     }
 
-    @KafkaEvent(name = "MappedOrder")
+    @KafkaEvent(byName = false, name = "MappedOrder")
     record Order(OpenEnum<Status> status, TaggedFields unknown) {}
 
     enum NextStatus {

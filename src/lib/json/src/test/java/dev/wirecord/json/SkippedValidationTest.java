@@ -48,7 +48,7 @@ class SkippedValidationTest {
     record Stop() implements Step {}
 
     /** Has values whose output needs no validation until it is damaged. */
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Usual(
             BigInteger count,
             Instant at,
@@ -61,7 +61,7 @@ class SkippedValidationTest {
             Map<String, Integer> scores) {}
 
     /** Has one value at a time that is always validated, so that it does not hide the others. */
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Unusual(@Nullable URI link, Set<Short> codes) {}
 
     private static final Usual USUAL = new Usual(

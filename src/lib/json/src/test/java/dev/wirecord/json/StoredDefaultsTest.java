@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that converters without options neither lose nor mislabel a stored value. */
 class StoredDefaultsTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Basket(List<Item> items, TaggedFields unknown) {}
 
     record Item(int count, TaggedFields unknown) {}

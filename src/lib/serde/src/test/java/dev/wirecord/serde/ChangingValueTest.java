@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Another thread can set a newer field after the serializer has chosen the version. */
 class ChangingValueTest {
 
-    @KafkaEvent(versions = "1-2")
+    @KafkaEvent(byName = false, versions = "1-2")
     @SuppressWarnings("wirecord") // There is no wire lock.
     static final class Lobby {
         @KafkaField(versions = "2+")

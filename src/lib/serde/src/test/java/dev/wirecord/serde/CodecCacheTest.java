@@ -57,7 +57,10 @@ class CodecCacheTest {
 
     @BeforeAll
     static void compileTheEvent() throws Exception {
-        Generation.compile(directory.resolve("classes"), "Parcel", "@KafkaEvent public record Parcel(String id) {}");
+        Generation.compile(
+                directory.resolve("classes"),
+                "Parcel",
+                "@KafkaEvent(byName = false) public record Parcel(String id) {}");
     }
 
     @Test

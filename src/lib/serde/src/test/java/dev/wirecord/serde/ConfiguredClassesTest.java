@@ -127,7 +127,9 @@ class ConfiguredClassesTest {
     @Test
     void findsARecordThatOnlyItsProviderCanLoad(@TempDir Path directory) throws Exception {
         Class<?> type = Generation.compile(
-                directory.resolve("classes"), "Parcel", "@KafkaEvent public record Parcel(String id) {}");
+                directory.resolve("classes"),
+                "Parcel",
+                "@KafkaEvent(byName = false) public record Parcel(String id) {}");
         hideFromLookupsByName(type);
         Object parcel = Generation.create(type, "7");
 
@@ -148,7 +150,7 @@ class ConfiguredClassesTest {
         Class<?> type = Generation.compile(
                         directory.resolve("classes"),
                         "Events",
-                        "public class Events { @KafkaEvent public record Parcel(String id) {} }")
+                        "public class Events { @KafkaEvent(byName = false) public record Parcel(String id) {} }")
                 .getDeclaredClasses()[0];
         hideFromLookupsByName(type);
 

@@ -19,13 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ConflictingCodecsTest {
 
     private static final String REQUEST = """
-            @KafkaMessage(type = MessageType.REQUEST, apiKey = 1500, versions = "0")
+            @KafkaMessage(type = MessageType.REQUEST, apiKey = 1500, versions = "0", flexible = "none")
             record PingRequest() {}
             """;
 
     @Test
     void aConflictOfApiKeysDoesNotAffectLookupsByClass(@TempDir Path directory) throws Exception {
-        try (var loader = besideTheRequest(directory, "@KafkaEvent public record Sale(String id) {" + REQUEST + "}")) {
+        try (var loader = besideTheRequest(
+                directory, "@KafkaEvent(byName = false) public record Sale(String id) {" + REQUEST + "}")) {
             Class<?> sale = loader.loadClass("shop.Sale");
             var configured = new WirecordSerde<Object>();
             configured.configure(Map.of("wirecord.value.class", sale), false);
@@ -58,7 +59,8 @@ class ConflictingCodecsTest {
 
     @Test
     void theErrorForTwoCodecsOfOneRecordAdvisesPassingTheCodec(@TempDir Path directory) throws Exception {
-        try (var loader = besideTheRequest(directory, "@KafkaEvent public record Sale(String id) {}" + REQUEST)) {
+        try (var loader =
+                besideTheRequest(directory, "@KafkaEvent(byName = false) public record Sale(String id) {}" + REQUEST)) {
             Class<?> sale = loader.loadClass("shop.Sale");
 
             String error = assertThrows(DuplicateCodecException.class, () -> WirecordSerde.of(sale))

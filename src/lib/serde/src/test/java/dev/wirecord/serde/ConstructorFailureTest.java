@@ -19,7 +19,7 @@ class ConstructorFailureTest {
         }
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Basket(List<Line> lines) {}
 
     @Test

@@ -79,7 +79,7 @@ class DryRunFindingsTest {
         public String city = "Rome";
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_OBJECT)
     public static class Faithful {
@@ -140,7 +140,7 @@ class DryRunFindingsTest {
         }
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Lossy {
         public Map<String, Line> byCustomer;
         public List<String> ranking = List.of("b", "a");
@@ -192,7 +192,7 @@ class DryRunFindingsTest {
         public int serial;
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Account implements Login {
         public User contact = new User("ann", "public");
 
@@ -237,7 +237,7 @@ class DryRunFindingsTest {
                 findings(jackson, Account.class, new Account()));
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface Shipment {
         @KafkaCode(0)
         record Sent(String note, List<String> parcels, Map<String, String> labels, Address address)
@@ -272,7 +272,7 @@ class DryRunFindingsTest {
                         .toList());
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Strict {
         public String code = SECRET;
 

@@ -26,7 +26,7 @@ import org.springframework.kafka.support.serializer.JacksonJsonSerializer;
 /** The configs and sampling of a dry run, and its effect on a send. */
 class DryRunSerializerTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Visit(String page) {}
 
     private static final Visit VISIT = new Visit("home");

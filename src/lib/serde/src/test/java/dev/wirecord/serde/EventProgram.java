@@ -18,7 +18,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Stores an event and skips a JSON record, as one of the {@link ClientPrograms}. */
 final class EventProgram {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Order(String customer, int quantity) {}
 
     private static final Order ORDER = new Order(null, 1);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** An event needs no version. */
 class EventSerdeTest {
 
-    @KafkaEvent(versions = "1-3", latestVersionUnstable = true)
+    @KafkaEvent(byName = false, versions = "1-3", latestVersionUnstable = true)
     record Paid(
             Long id,
             String source,
@@ -29,7 +29,7 @@ class EventSerdeTest {
             @KafkaField(versions = "2+") String note,
             @KafkaField(versions = "3+") String draft) {}
 
-    @KafkaEvent(versions = "2")
+    @KafkaEvent(byName = false, versions = "2")
     record Moved(int id) {}
 
     private static final Instant AT = Instant.ofEpochSecond(1, 5);

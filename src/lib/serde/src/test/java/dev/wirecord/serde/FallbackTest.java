@@ -33,10 +33,10 @@ import org.springframework.kafka.support.serializer.ErrorHandlingDeserializer;
 /** The previous deserializer of a topic. The framing is that of Confluent's {@code SchemaId}. */
 public class FallbackTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Note(String text) {}
 
-    @KafkaEvent(versions = "1-2304")
+    @KafkaEvent(byName = false, versions = "1-2304")
     record Ancient(String text) {}
 
     /** Accepts any data, so that a wrong choice cannot hide behind its errors. */

@@ -149,8 +149,8 @@ class FrameworksTest {
     @Test
     @Tag("slow")
     void aReloadedClassHasItsOwnCodecAndItsLoaderIsNotKept(@TempDir Path directory) throws Exception {
-        Class<?> base =
-                Generation.compile(directory.resolve("base"), "News", "@KafkaEvent public record News(byte id) {}");
+        Class<?> base = Generation.compile(
+                directory.resolve("base"), "News", "@KafkaEvent(byName = false) public record News(byte id) {}");
         serializer = new WirecordSerializer<>();
         serializer.configure(Map.of("wirecord.value.class", base), false);
 
@@ -165,8 +165,8 @@ class FrameworksTest {
     }
 
     private Reference<ClassLoader> sendReloaded(Path directory) throws Exception {
-        Class<?> edited =
-                Generation.compile(directory, "News", "@KafkaEvent public record News(byte id, byte page) {}");
+        Class<?> edited = Generation.compile(
+                directory, "News", "@KafkaEvent(byName = false) public record News(byte id, byte page) {}");
         byte[] bytes = serializer.serialize("news", Generation.create(edited, (byte) 7, (byte) 8));
         assertEquals("0001070800", HexFormat.of().formatHex(bytes));
         return new WeakReference<>(edited.getClassLoader());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** What a serde logs about its fallback, and about fields that its codec lacks. */
 class MigrationLogTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Ping(int count) {}
 
     private final CapturedLog log = new CapturedLog(WirecordSerde.class);

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 /** Configures one instance twice, as two client factories do that share it. */
 class SharedInstanceTest {
 
-    @KafkaEvent(versions = "1-2")
+    @KafkaEvent(byName = false, versions = "1-2")
     record Deposit(long cents) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Withdrawal(long cents) {}
 
     private static final Map<String, Object> DEPOSITS = Map.of("wirecord.value.class", Deposit.class);

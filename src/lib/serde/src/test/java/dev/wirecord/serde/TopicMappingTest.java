@@ -27,14 +27,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Several topics, and several event types, through one serializer and one deserializer. */
 class TopicMappingTest {
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Cancelled(UUID id, String reason) {}
 
     /** Has the same bytes as {@link Cancelled}. */
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Invoiced(UUID id, String text) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     sealed interface Payment {
         @KafkaCode(0)
         record Started(String customer) implements Payment {}

@@ -48,7 +48,7 @@ class TypeIdTest {
     @KafkaEvent(byName = true, name = "Booking")
     record Namesake(String id) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record Total(long cents) {}
 
     private static final Booking BOOKING = new Booking("7", 1999L, TaggedFields.EMPTY);

@@ -40,21 +40,21 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradeTest {
 
     static final String FIRST_ORDER = """
-            @KafkaEvent
+            @KafkaEvent(byName = false)
             public record Order(String customer, int quantity, Status status) {
                 public enum Status { NEW, PAID }
             }
             """;
 
     private static final String OLD_ORDER = """
-            @KafkaEvent
+            @KafkaEvent(byName = false)
             public record Order(String customer, int quantity, OpenEnum<Status> status, TaggedFields unknown) {
                 public enum Status { NEW, PAID }
             }
             """;
 
     private static final String NEW_ORDER = """
-            @KafkaEvent(versions = "1-2")
+            @KafkaEvent(byName = false, versions = "1-2")
             public record Order(
                     String customer,
                     int quantity,

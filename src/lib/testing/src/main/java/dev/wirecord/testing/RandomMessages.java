@@ -140,6 +140,9 @@ final class RandomMessages {
         if (kind == Kind.URI) {
             return (edgeCases ? chance.of(URI_PREFIXES) : URI_PREFIXES.get(0)) + word();
         }
+        if (kind.isStandardText()) {
+            return kind.example();
+        }
         if (kind == Kind.TEXT) {
             return LongText.toWire((String) scalar(ScalarType.STRING));
         }

@@ -25,7 +25,7 @@ class ClassesTest {
         TaggedFields unknown;
     }
 
-    @KafkaEvent(versions = "1-2")
+    @KafkaEvent(byName = false, versions = "1-2")
     static class Shipment extends Base {
         byte[] label;
         List<Parcel> parcels;
@@ -80,7 +80,7 @@ class ClassesTest {
         assertTrue(message.contains("parcels[0].grams") && message.contains("1001"), message);
     }
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     static class Refund extends Base {
         @KafkaField(tag = 150)
         long cents;

@@ -63,7 +63,7 @@ class EventTypesTest {
         }
     }
 
-    @KafkaEvent(versions = "1-2", adapters = LongText.class)
+    @KafkaEvent(byName = false, versions = "1-2", adapters = LongText.class)
     record Shorthand(
             Long id,
             Instant at,
@@ -74,7 +74,7 @@ class EventTypesTest {
             @KafkaField(tag = 0) String note,
             @KafkaField(versions = "2+") Duration timeout) {}
 
-    @KafkaEvent
+    @KafkaEvent(byName = false)
     record LosesNull(String note) {
         @Override
         public String note() {
@@ -82,7 +82,7 @@ class EventTypesTest {
         }
     }
 
-    @KafkaEvent(versions = "1-2")
+    @KafkaEvent(byName = false, versions = "1-2")
     sealed interface Change {
         @KafkaCode(0)
         record Renamed(

@@ -38,9 +38,9 @@ class NotesTest {
         write(
                 "events",
                 "Sale",
-                "@KafkaEvent record Sale(String city, common.Customer customer, common.Status status) {}");
+                "@KafkaEvent(byName = false) record Sale(String city, common.Customer customer, common.Status status) {}");
         write("events", "Refund", "@KafkaEvent(byName = true) record Refund(int cents, TaggedFields unknown) {}");
-        write("api", "Receipt", "@KafkaEvent record Receipt(common.Status status) {}");
+        write("api", "Receipt", "@KafkaEvent(byName = false) record Receipt(common.Status status) {}");
         commit("mvn -q compile");
     }
 

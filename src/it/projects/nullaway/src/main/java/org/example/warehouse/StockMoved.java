@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An event, whose codec and builders handle null also where the types do not declare it. */
-@KafkaEvent
+@KafkaEvent(byName = false)
 public record StockMoved(
         Long id,
         @Nullable String reason,

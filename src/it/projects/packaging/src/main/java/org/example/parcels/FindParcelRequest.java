@@ -8,5 +8,5 @@ import dev.wirecord.annotation.MessageType;
  *
  * @param number the parcel's tracking number
  */
-@KafkaMessage(apiKey = 1000, type = MessageType.REQUEST, versions = "0")
+@KafkaMessage(apiKey = 1000, type = MessageType.REQUEST, versions = "0", flexible = "none")
 record FindParcelRequest(String number) {}

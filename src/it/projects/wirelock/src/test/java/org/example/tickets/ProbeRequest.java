@@ -8,5 +8,5 @@ import dev.wirecord.annotation.MessageType;
  *
  * @param show which show to ask for
  */
-@KafkaMessage(apiKey = 1011, type = MessageType.REQUEST, versions = "0")
+@KafkaMessage(apiKey = 1011, type = MessageType.REQUEST, versions = "0", flexible = "none")
 record ProbeRequest(String show) {}

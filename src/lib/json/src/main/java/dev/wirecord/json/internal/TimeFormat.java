@@ -120,7 +120,7 @@ public sealed interface TimeFormat {
                     ENUM,
                     ERROR_CODE,
                     FLOAT32,
-                    URI,
+                    URI, CURRENCY, ZONE_ID, ZONE_OFFSET, YEAR_MONTH, MONTH_DAY, PERIOD,
                     TEXT,
                     JSON,
                     JSON_NON_NULL,

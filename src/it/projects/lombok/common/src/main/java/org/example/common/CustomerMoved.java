@@ -6,7 +6,7 @@ import lombok.Setter;
 import lombok.ToString;
 import lombok.experimental.Accessors;
 
-@KafkaEvent
+@KafkaEvent(byName = false)
 @Getter
 @Setter
 @Accessors(chain = true)

@@ -5,7 +5,7 @@ import lombok.Builder;
 import lombok.Value;
 
 /** With a builder, Lombok makes the constructor package-private. */
-@KafkaEvent
+@KafkaEvent(byName = false)
 @Value
 @Builder
 public class OrderPaid {

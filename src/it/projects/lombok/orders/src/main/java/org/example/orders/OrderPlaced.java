@@ -9,7 +9,7 @@ import lombok.ToString;
 import org.example.common.Address;
 import org.example.common.BaseEvent;
 
-@KafkaEvent
+@KafkaEvent(byName = false)
 @Data
 @EqualsAndHashCode(callSuper = true)
 @ToString(callSuper = true)

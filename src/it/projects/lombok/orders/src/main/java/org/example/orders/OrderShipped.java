@@ -5,7 +5,7 @@ import java.util.Locale;
 import lombok.experimental.UtilityClass;
 
 /** The methods of its adapter are static only after Lombok has run. */
-@KafkaEvent(adapters = OrderShipped.Locales.class)
+@KafkaEvent(byName = false, adapters = OrderShipped.Locales.class)
 public record OrderShipped(Locale language) {
 
     @UtilityClass

@@ -9,5 +9,5 @@ import dev.wirecord.annotation.MessageType;
  * @param car the car
  * @param position where it is
  */
-@KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0")
+@KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0", flexible = "none")
 public record ReportPositionRequest(String car, Position position) {}

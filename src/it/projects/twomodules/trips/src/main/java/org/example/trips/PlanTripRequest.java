@@ -11,5 +11,5 @@ import org.example.positions.Position;
  * @param car the car
  * @param stops where to stop
  */
-@KafkaMessage(apiKey = 1003, type = MessageType.REQUEST, versions = "0")
+@KafkaMessage(apiKey = 1003, type = MessageType.REQUEST, versions = "0", flexible = "none")
 public record PlanTripRequest(String car, List<Position> stops) {}
