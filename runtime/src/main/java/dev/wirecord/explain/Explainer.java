@@ -56,6 +56,7 @@ public final class Explainer {
                 Objects.requireNonNull(decompression, "decompression"),
                 Integer.MAX_VALUE,
                 null,
+                null,
                 null));
     }
 
@@ -76,6 +77,16 @@ public final class Explainer {
             throw new IllegalArgumentException("elements must be at least 1, but was " + elements);
         }
         return new Explainer(settings.withAtEachEnd(elements));
+    }
+
+    /**
+     * Returns an explainer that keeps only the list elements that overlap a window or contain an error, so that the size of
+     * a tree depends on the window and not on the message. Each run of other elements becomes one {@link NodeKind#PART}
+     * named {@code "..."}. Its value is a {@link TreeWindow.Omitted}, which also replaces them in the value of an array. The
+     * window takes precedence over {@link #abridged}.
+     */
+    public Explainer within(TreeWindow window) {
+        return new Explainer(settings.withWindow(Objects.requireNonNull(window, "window")));
     }
 
     /**

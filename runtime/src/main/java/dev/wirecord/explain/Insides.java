@@ -16,6 +16,7 @@ final class Insides {
 
     private final Settings settings;
     private final DecompressionBudget budget;
+    private final Abridgement abridgement;
     private final CarriedMessages carried;
     private final ByteBuffer bytes;
     private final ByteReader strict;
@@ -26,7 +27,12 @@ final class Insides {
      * @param budget what may still be decompressed for the whole message
      */
     Insides(Settings settings, DecompressionBudget budget, ByteBuffer bytes) {
+        this(settings, budget, new Abridgement(settings), bytes);
+    }
+
+    private Insides(Settings settings, DecompressionBudget budget, Abridgement abridgement, ByteBuffer bytes) {
         this.settings = settings;
+        this.abridgement = abridgement;
         this.budget = budget;
         this.carried = new CarriedMessages(settings.known());
         this.bytes = bytes;
@@ -36,16 +42,15 @@ final class Insides {
 
     /** The same for what a batch decompresses to. */
     Insides decompressed(ByteBuffer plain) {
-        return new Insides(settings, budget, plain);
+        return new Insides(settings, budget, abridgement, plain);
     }
 
     DecompressionBudget budget() {
         return budget;
     }
 
-    /** How many elements of a list a tree shows at its beginning, and how many at its end. */
-    int atEachEnd() {
-        return settings.atEachEnd();
+    Abridgement abridgement() {
+        return abridgement;
     }
 
     KnownMessages known() {

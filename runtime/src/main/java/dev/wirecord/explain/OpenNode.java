@@ -138,7 +138,7 @@ final class OpenNode {
     private List<Object> elements() {
         List<Object> elements = new ArrayList<>(children.all().size());
         for (MessageNode child : children.all()) {
-            if (child.kind() == NodeKind.ELEMENT) {
+            if (child.kind() == NodeKind.ELEMENT || child.value() instanceof TreeWindow.Omitted) {
                 elements.add(child.value());
             }
         }

@@ -7,34 +7,41 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of an open node, in the order of their bytes. Of long lists it may keep only the beginning, the end and what
- * is wrong in between, so that a tree for eyes takes no memory for the rest.
+ * The parts of an open node, in the order of their bytes. Of long lists it may keep only both ends or a window, and the
+ * elements with errors, so that the others take no memory.
  */
 final class OpenParts {
 
-    private final int atEachEnd;
+    private final Abridgement abridgement;
     private final List<MessageNode> kept = new ArrayList<>();
-    private final LeftOut leftOut = new LeftOut();
+    private final LeftOut leftOut;
 
     // The latest of the list, of which any may turn out to be its end; made for long lists alone.
     private @Nullable Deque<MessageNode> latest;
     private int first;
 
-    /** @param atEachEnd how many elements of a list are kept at its beginning, and how many at its end */
-    OpenParts(int atEachEnd) {
-        this.atEachEnd = atEachEnd;
+    OpenParts(Abridgement abridgement) {
+        this.abridgement = abridgement;
+        this.leftOut = new LeftOut(abridgement.hasWindow());
     }
 
     void add(MessageNode part) {
         if (!isListed(part)) {
             endList();
             kept.add(part);
-        } else if (first < atEachEnd) {
+        } else if (abridgement.hasWindow()) {
+            addOrOmit(part, abridgement.isOutside(part));
+        } else if (first < abridgement.atEachEnd()) {
             first++;
             kept.add(part);
         } else {
             addLater(part);
         }
+    }
+
+    /** Adds a list element that {@link Abridgement#skip} has omitted, and that therefore has no node. */
+    void omit(String type, int offset, int end, long length) {
+        leftOut.add(type, offset, end, 1, length);
     }
 
     private static boolean isListed(MessageNode part) {
@@ -51,14 +58,17 @@ final class OpenParts {
             latest = new ArrayDeque<>();
         }
         latest.add(part);
-        if (latest.size() > atEachEnd) {
-            MessageNode middle = latest.remove();
-            if (LeftOut.mayHave(middle)) {
-                leftOut.add(middle);
-            } else {
-                leftOut.moveTo(kept);
-                kept.add(middle);
-            }
+        if (latest.size() > abridgement.atEachEnd()) {
+            addOrOmit(latest.remove(), true);
+        }
+    }
+
+    private void addOrOmit(MessageNode part, boolean isUnwanted) {
+        if (isUnwanted && LeftOut.mayHave(part)) {
+            leftOut.add(part);
+        } else {
+            leftOut.moveTo(kept);
+            kept.add(part);
         }
     }
 
@@ -72,12 +82,15 @@ final class OpenParts {
     }
 
     boolean isEmpty() {
-        return kept.isEmpty();
+        return kept.isEmpty() && leftOut.isEmpty();
     }
 
     /** Where the last part ends. */
     int end() {
-        return (latest == null ? kept.get(kept.size() - 1) : latest.getLast()).end();
+        if (latest != null) {
+            return latest.getLast().end();
+        }
+        return leftOut.isEmpty() ? kept.get(kept.size() - 1).end() : leftOut.end();
     }
 
     /** The parts that stand in no list, such as fields, and the beginning of those that do. */

@@ -13,6 +13,11 @@ import dev.wirecord.walk.LengthPrefix;
  */
 final class RecordWalk {
 
+    /** The nodes of a record without headers whose key and value are plain bytes, and the nodes of each header. */
+    private static final int RECORD_NODES = 8;
+
+    private static final int HEADER_NODES = 3;
+
     private final Insides insides;
     private final TreeBuilder tree;
     private final RecordContents contents;
@@ -26,11 +31,46 @@ final class RecordWalk {
     }
 
     void run(RecordBatch batch, RecordCursor cursor) {
+        // Building nodes only to omit them would take a browser many seconds for 100,000 records.
+        boolean skips = contents == RecordContents.ANYTHING
+                && insides.abridgement().mayOmitFrom(batch.recordCount())
+                && isValid(batch);
         for (int i = 0; i < batch.recordCount(); i++) {
-            record(i, batch, cursor);
+            if (skips) {
+                advance(cursor);
+            }
+            if (!skips || !skip(i, batch, cursor)) {
+                record(i, batch, cursor, skips);
+            }
         }
         // Bytes behind the last record are an error.
         advance(cursor);
+    }
+
+    private static boolean isValid(RecordBatch batch) {
+        try (RecordCursor cursor = batch.cursor()) {
+            while (cursor.next()) {
+                cursor.headers();
+            }
+            return true;
+        } catch (CorruptBatchException e) {
+            return false;
+        }
+    }
+
+    /** Skips the valid record at the cursor if the tree omits it, and returns whether it does. */
+    private boolean skip(int index, RecordBatch batch, RecordCursor cursor) {
+        ByteReader ahead = in.copy();
+        int length = ahead.readVarint();
+        int start = in.offset();
+        int end = ahead.offset() + length;
+        long positions = TreeWindow.length(RECORD_NODES + HEADER_NODES * cursor.headerCount(), end - start);
+        if (!insides.abridgement().skip(index, batch.recordCount(), positions)) {
+            return false;
+        }
+        in.skip(end - start);
+        tree.current().children.omit("Record", start, end, positions);
+        return true;
     }
 
     private void advance(RecordCursor cursor) {
@@ -41,7 +81,7 @@ final class RecordWalk {
         }
     }
 
-    private void record(int index, RecordBatch batch, RecordCursor cursor) {
+    private void record(int index, RecordBatch batch, RecordCursor cursor, boolean isAtCursor) {
         OpenNode record = tree.section(NodeKind.RECORD, "[" + index + "]", "Record", "", in.offset());
         int length = new PartReader(in, tree).varint("length", "number of bytes that follow");
         if (length < 0 || length > in.remaining()) {
@@ -53,7 +93,9 @@ final class RecordWalk {
         if (body.remaining() > 0) {
             throw body.malformed("trailing bytes in the record");
         }
-        advance(cursor);
+        if (!isAtCursor) {
+            advance(cursor);
+        }
         record.note = BatchWords.record(cursor.offset(), cursor.timestamp()) + about;
         tree.end(in.offset());
     }

@@ -18,20 +18,27 @@ record Settings(
         ReadLimits limits,
         DecompressionLimits decompression,
         int atEachEnd,
+        @Nullable TreeWindow window,
         @Nullable RecordSchemas recordSchemas,
         @Nullable Function<String, Optional<MessageSchema>> headerSchemas) {
 
     /** These settings with trees that show so many elements of a list at its beginning, and as many at its end. */
     Settings withAtEachEnd(int elements) {
-        return new Settings(registry, known, profile, limits, decompression, elements, recordSchemas, headerSchemas);
+        return new Settings(
+                registry, known, profile, limits, decompression, elements, window, recordSchemas, headerSchemas);
+    }
+
+    Settings withWindow(TreeWindow kept) {
+        return new Settings(
+                registry, known, profile, limits, decompression, atEachEnd, kept, recordSchemas, headerSchemas);
     }
 
     Settings withRecordSchemas(RecordSchemas schemas) {
-        return new Settings(registry, known, profile, limits, decompression, atEachEnd, schemas, headerSchemas);
+        return new Settings(registry, known, profile, limits, decompression, atEachEnd, window, schemas, headerSchemas);
     }
 
     Settings withHeaderSchemas(Function<String, Optional<MessageSchema>> schemas) {
-        return new Settings(registry, known, profile, limits, decompression, atEachEnd, recordSchemas, schemas);
+        return new Settings(registry, known, profile, limits, decompression, atEachEnd, window, recordSchemas, schemas);
     }
 
     /** Returns the contents of a topic's records, given its name, its id or null. */

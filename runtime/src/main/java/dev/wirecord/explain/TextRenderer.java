@@ -91,7 +91,7 @@ public final class TextRenderer {
     /** The children, with one node for each run of records that are too many. Those with an error in them never are. */
     private List<MessageNode> shown(List<MessageNode> children) {
         List<MessageNode> shown = new ArrayList<>();
-        LeftOut leftOut = new LeftOut();
+        LeftOut leftOut = new LeftOut(false);
         int records = 0;
         for (MessageNode child : children) {
             boolean isRecord = child.kind() == NodeKind.RECORD || child.kind() == NodeKind.RECORD_BATCH;

@@ -61,7 +61,7 @@ final class TreeBuilder implements WalkVisitor {
 
     private void begin(NodeKind kind, String name, String type, FieldSchema field, int offset) {
         Place place = new Place(current == null ? around : current.place, kind.step(), name, field);
-        current = new OpenNode(current, kind, place, type, field, offset, new OpenParts(insides.atEachEnd()));
+        current = new OpenNode(current, kind, place, type, field, offset, new OpenParts(insides.abridgement()));
         if (kind == NodeKind.TAG_SECTION) {
             current.note = "tagged field count of " + words.place();
         } else if (kind == NodeKind.TAG) {
@@ -120,6 +120,7 @@ final class TreeBuilder implements WalkVisitor {
     }
 
     private void leave(MessageNode node) {
+        insides.abridgement().advance(node);
         current = current.parent;
         if (current == null) {
             root = node;
