@@ -2,22 +2,28 @@ package dev.wirecord.explorer.summary;
 
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explorer.findings.Diagnoser;
+import dev.wirecord.explorer.findings.Diagnosis;
+import dev.wirecord.explorer.findings.Finding;
 import dev.wirecord.explorer.inspect.ApiDecoders;
 import dev.wirecord.explorer.inspect.ConnectionEvent;
 import dev.wirecord.explorer.inspect.DecodedExchange;
 import dev.wirecord.explorer.inspect.EventLog;
 import dev.wirecord.explorer.inspect.ExchangeDetails;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link Summary} from a stream of exchanges, in bounded memory. Not thread-safe. */
 public final class Summarizer {
+
+    /** The findings whose waits may be in no exchange: those of connection attempts, and of requests in a recording. */
+    private static final Set<Finding.Kind> UNANSWERED =
+            Set.of(Finding.Kind.NO_RESPONSE, Finding.Kind.BROKER_UNREACHABLE, Finding.Kind.CONNECTION_FAILED);
 
     private final ApiDecoders decoders;
     private final Diagnoser diagnoser;
@@ -79,16 +85,19 @@ public final class Summarizer {
         if (start == null || details.time().isBefore(start)) {
             start = details.time();
         }
-        Instant last = details.time().plus(details.latency().orElse(Duration.ZERO));
-        if (end == null || last.isAfter(end)) {
-            end = last;
-        }
+        extendTo(details.time().plus(details.timeInFlight()));
         withErrors += details.errors().isEmpty() ? 0 : 1;
         details.errors().forEach(error -> errors.merge(error.name(), 1L, Long::sum));
         details.problems().forEach(problem -> incomplete.merge(problem.kind().name(), 1L, Long::sum));
         if (details.outcome().lacksResponse()) {
             withoutResponse++;
             incomplete.merge(details.outcome().name(), 1L, Long::sum);
+        }
+    }
+
+    private void extendTo(Instant time) {
+        if (end == null || time.isAfter(end)) {
+            end = time;
         }
     }
 
@@ -103,8 +112,14 @@ public final class Summarizer {
         addLimit(all, Latencies.MAX_SERIES, "latency rows", latencies.omitted());
         addLimit(all, Groups.MAX_GROUPS, "groups", groups.omitted());
         List<Summary.Group> histories = groups.report();
+        Diagnosis diagnosis = diagnoser.finish(groupFindings.report(histories), !all.isEmpty());
+        for (Finding finding : diagnosis.findings()) {
+            if (start != null && UNANSWERED.contains(finding.kind())) {
+                extendTo(finding.tally().waitEnd());
+            }
+        }
         return new Summary(
-                diagnoser.finish(groupFindings.report(histories), !all.isEmpty()),
+                diagnosis,
                 new Summary.Totals(start, end, requests, withErrors, withoutResponse),
                 new TreeMap<>(errors),
                 diagnoser.errorRows(),

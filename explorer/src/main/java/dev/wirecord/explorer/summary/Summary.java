@@ -40,7 +40,7 @@ public record Summary(
      * The overall counts.
      *
      * @param start the time of the first request; null without requests
-     * @param end the time of the last request or response; null without requests
+     * @param end when the last exchange ended, or the last wait for a response or a connection; null without requests
      * @param requests the number of requests
      * @param withErrors the number of responses with errors
      * @param withoutResponse the number of requests that expect a response and have none

@@ -18,7 +18,9 @@ import dev.wirecord.conversation.Redactor;
 import dev.wirecord.explorer.command.TestCapture.Connection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,6 +55,33 @@ class WaitFindingsTest {
                 capture.findings().assertFirst("NO_RESPONSE", "192.0.2.3:9092", "5 Produce and 1 Metadata", "30.0 s");
         assertEquals(List.of("6 30000"), rows(findings.summary().get("findings"), "count", "maxWaitMs"));
         assertEquals(6, findings.evidence().out().lines().count());
+    }
+
+    @Test
+    void theDurationIncludesAFinalWaitForAResponse() {
+        shop.call(1_000, 1_002, 9, produce(), produced(0, Errors.NONE));
+        shop.request(4_000, 9, produce()).send(40_000, true, TestCapture.FIN);
+
+        Findings findings = capture.findings().assertFirst("NO_RESPONSE", "36.0 s");
+
+        assertEquals(Duration.ofSeconds(39), duration(findings));
+    }
+
+    @Test
+    void theDurationIncludesAFinalWaitForAConnection() {
+        shop.call(1_000, 1_002, 9, produce(), produced(0, Errors.NONE));
+        capture.attempt(4_000, new InetSocketAddress("192.0.2.3", 9092));
+        shop.send(40_000, true, TestCapture.FIN);
+
+        Findings findings = capture.findings().assertFirst("BROKER_UNREACHABLE", "Connection timeout");
+
+        assertEquals(Duration.ofSeconds(39), duration(findings));
+    }
+
+    private static Duration duration(Findings findings) {
+        return Duration.between(
+                Instant.parse(findings.summary().get("start").asText()),
+                Instant.parse(findings.summary().get("end").asText()));
     }
 
     @Test
