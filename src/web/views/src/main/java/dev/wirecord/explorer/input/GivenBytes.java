@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param form what they were read from, such as "a dump of xxd"; empty for the bytes themselves
  * @param pieces the bytes in their order, in as many pieces as the form shows
  * @param notes what there is to say of the form, a sentence each
- * @param isExcerpt whether they were extracted from several lines of a log, of which some may have been skipped
+ * @param isExcerpt whether they were extracted from several lines of a log or other text, of which some may have been skipped
  */
 public record GivenBytes(String form, List<Piece> pieces, List<String> notes, boolean isExcerpt) {
 

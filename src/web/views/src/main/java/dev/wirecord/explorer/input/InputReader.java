@@ -8,6 +8,7 @@ import dev.wirecord.explorer.input.log.ProxyForm;
 import dev.wirecord.explorer.input.text.BytesForm;
 import dev.wirecord.explorer.input.text.TextLines;
 import dev.wirecord.explorer.json.JsonSign;
+import dev.wirecord.explorer.text.CodeFence;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,9 +52,10 @@ public final class InputReader {
      */
     public Optional<GivenBytes> unlessJson(String text) {
         Optional<GivenBytes> signed = signed(text);
-        return signed.isPresent() || JsonSign.isIn(text)
+        Optional<GivenBytes> found = signed.isPresent() || JsonSign.isIn(text)
                 ? signed
                 : Optional.of(PacketPieces.without(BytesText.plain(text)));
+        return CodeFence.hasProse(text) ? found.map(bytes -> bytes.extractedFrom(text)) : found;
     }
 
     /**

@@ -19,7 +19,8 @@ import java.util.Set;
 final class SecretCheck {
 
     private static final String SECRET = "There is no link, because this kind of message can contain a secret.";
-    private static final String EXCERPT = "There is no link, because any line of a log could contain a secret.";
+    private static final String EXCERPT =
+            "There is no link, because the lines around the messages could contain a secret.";
     private static final String UNIDENTIFIED =
             "There is no link, because some bytes were not identified for certain, and could be a secret.";
 

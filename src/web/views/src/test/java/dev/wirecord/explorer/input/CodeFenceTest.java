@@ -27,6 +27,11 @@ class CodeFenceTest {
                 "```hex\ncafe0006 00000007 00ff",
                 "```cafe0006\n00000007 00ff```",
                 "```cafe0006\n00000007 00ff\n```",
+                "Here is what I get:\n```\ncafe0006 00000007 00ff\n```\nWhat is it?",
+                "```hex\r\ncafe0006 00000007 00ff\r\n```\r\nWhat is it?",
+                "I get: ```\ncafe0006 00000007 00ff\n``` Why?",
+                "Here it is:\n```cafe0006 00000007 00ff```\nWhat is it?",
+                "First:\n  ~~~\n  cafe0006\n  ~~~\nand then:\n```hex\n00000007 00ff\n```\nThanks",
                 "`cafe0006 00000007 00ff`",
                 "```\nyv4ABgAAAAcA/w==\n```",
                 "```yv4ABgAA\nAAcA/w==```"
@@ -35,6 +40,14 @@ class CodeFenceTest {
         assertEquals(BYTES, hex(reader.text(text)));
         assertEquals(BYTES, hex(reader.content(text.getBytes(UTF_8))));
         assertEquals(BYTES, hex(reader.unlessJson(text).orElseThrow()));
+    }
+
+    @Test
+    void backticksInTheTextColumnOfADumpAreData() {
+        String dump = "00000000: 6060 60                                  ```\n";
+
+        assertEquals("606060", hex(reader.text(dump)));
+        assertEquals("606060", hex(reader.text("See:\n```\n" + dump + "```\nThanks")));
     }
 
     @Test
