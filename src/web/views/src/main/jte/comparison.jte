@@ -22,6 +22,7 @@
 <div><label for="from">From</label><select id="from">@for(var version : versions)<option selected="${version == versions.get(versions.size() - 2)}">${version}</option>@endfor</select></div>
 <div><label for="to">To</label><select id="to">@for(var version : versions)<option selected="${version == subject.latest()}">${version}</option>@endfor</select></div>
 </form>
+<p class="notice" id="unavailable" role="status" hidden></p>
 <div class="pairs" id="pairs">
 <p id="same" role="status" hidden>Choose two different versions.</p>
 @for(var pair : page.pairs())

@@ -25,7 +25,11 @@
 <div>
 <label for="input">${live ? "Bytes or JSON" : "Bytes"}</label>
 <textarea id="input" name="input" spellcheck="false" aria-invalid="${!page.error().isEmpty() ? "true" : null}" aria-describedby="${!page.error().isEmpty() ? "error" : null}">
-${page.input()}</textarea>
+${page.isInputShown() ? page.input() : ""}</textarea>
+@if(!page.isInputShown())
+<input type="hidden" name="kept" value="${page.input()}">
+<p id="kept">Your input is too long to show here. It is kept until you paste other input or choose a file.</p>
+@endif
 </div>
 <div>
 <label for="file">${live ? "Or a file with bytes, hex or JSON" : "Or choose a file, or drop one on the page"}</label>
@@ -84,13 +88,6 @@ ${page.input()}</textarea>
 @else
 <p class="quiet"><a id="link" href="${result.link()}">Link to this message</a> (the URL contains your input).</p>
 @endif
-@if(result.expandsTo() > 0)
-<p><button id="all" form="ask" name="whole" value="yes">Show all ${result.expandsTo()} bytes</button></p>
-@endif
-@template.explained(notes = result.notes(), views = result.views())
-@if(!result.text().isEmpty())
-<pre class="long" tabindex="0">
-${result.text()}</pre>
-@endif
+@template.explained(notes = result.page().notes(), views = result.page().views(), pager = result.page().pager(), form = "ask")
 @endif
 `)

@@ -6,6 +6,7 @@
 @param IndexPage page
 @param boolean custom = false
 @param Map<String, String> messageNames = Map.of()
+@param Map<String, String> versions = Map.of()
 @param List<Subject> own = List.of()
 @param List<Subject> replacements = List.of()
 !{var hasCustom = custom || !own.isEmpty();}
@@ -28,11 +29,11 @@
 <table class="list">
 <caption id="own">Your messages</caption>
 <thead><tr><th scope="col" class="number">Key</th><th scope="col">Name</th><th scope="col">Kind</th><th scope="col">Versions</th><th scope="col">Flexible</th></tr></thead>
-<tbody>
+<tbody class="messages">
 @for(var subject : own)
 !{var message = subject.first();}
 !{var key = message.type() == MessageType.REQUEST || message.type() == MessageType.RESPONSE ? String.valueOf(subject.apiKey()) : "";}
-<tr class="entry" data-messages="${messageNames.get(key)}"><td class="number">${key}</td><th scope="row"><a href="${subject.file()}">${subject.name()}</a></th><td>${subject.isApi() ? "API" : message.type().kafkaName()}@if(replacements.contains(subject)) <span class="tag">replaces Kafka's</span>@endif</td><td>${message.versions().toString()}@if(message.latestVersionUnstable()) <span class="tag">latest unstable</span>@endif</td><td>${message.flexible().toString()}</td></tr>
+<tr class="entry" data-messages="${messageNames.get(key)}"><td class="number">${key}</td><th scope="row"><a href="${subject.file()}" data-versions="${versions.get(subject.name())}">${subject.name()}</a></th><td>${subject.isApi() ? "API" : message.type().kafkaName()}@if(replacements.contains(subject)) <span class="tag">replaces Kafka's</span>@endif</td><td>${message.versions().toString()}@if(message.latestVersionUnstable()) <span class="tag">latest unstable</span>@endif</td><td>${message.flexible().toString()}</td></tr>
 @endfor
 </tbody>
 </table>
@@ -43,9 +44,9 @@
 <table class="list">
 <caption id="apis">${own.isEmpty() ? "APIs" : "Kafka APIs"}</caption>
 <thead><tr><th scope="col" class="number">Key</th><th scope="col">Name</th><th scope="col">Versions</th><th scope="col">Flexible</th><th scope="col">Listeners</th></tr></thead>
-<tbody>
+<tbody class="messages">
 @for(var api : page.apis())
-<tr class="entry" data-messages="${messageNames.get(String.valueOf(api.apiKey()))}"><td class="number">${api.apiKey()}</td><th scope="row"><a href="${api.file()}">${api.name()}</a></th><td>${api.first().versions().toString()}@if(api.first().latestVersionUnstable()) <span class="tag">latest unstable</span>@endif</td><td>${api.first().flexible().toString()}</td><td>${String.join(", ", api.first().listeners())}</td></tr>
+<tr class="entry" data-messages="${messageNames.get(String.valueOf(api.apiKey()))}"><td class="number">${api.apiKey()}</td><th scope="row"><a href="${api.file()}" data-versions="${versions.get(api.name())}">${api.name()}</a></th><td>${api.first().versions().toString()}@if(api.first().latestVersionUnstable()) <span class="tag">latest unstable</span>@endif</td><td>${api.first().flexible().toString()}</td><td>${String.join(", ", api.first().listeners())}</td></tr>
 @endfor
 </tbody>
 </table>
@@ -59,9 +60,9 @@
 <table class="list">
 <caption id="others">${custom && page.apis().isEmpty() ? "Messages" : own.isEmpty() ? "Other messages" : "Other Kafka messages"}</caption>
 <thead><tr><th scope="col">Name</th><th scope="col">Kind</th><th scope="col">Versions</th><th scope="col">Flexible</th></tr></thead>
-<tbody>
+<tbody class="messages">
 @for(var other : page.others())
-<tr class="entry"><th scope="row"><a href="${other.file()}">${other.name()}</a></th><td>${other.first().type().kafkaName()}</td><td>${other.first().versions().toString()}</td><td>${other.first().flexible().toString()}</td></tr>
+<tr class="entry"><th scope="row"><a href="${other.file()}" data-versions="${versions.get(other.name())}">${other.name()}</a></th><td>${other.first().type().kafkaName()}</td><td>${other.first().versions().toString()}</td><td>${other.first().flexible().toString()}</td></tr>
 @endfor
 </tbody>
 </table>

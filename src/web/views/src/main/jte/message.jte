@@ -3,7 +3,7 @@
 @param MessageView message
 !{var id = message.id();}
 !{var anchors = message.anchors();}
-<section class="message@if(message.isLong()) long@endif" id="${id}" aria-labelledby="${id}-heading" data-schema="${message.schemaOf()}">
+<section class="message@if(message.isLong()) long@endif@if(message.size() > 1 << 20) far@endif" id="${id}" aria-labelledby="${id}-heading" data-schema="${message.schemaOf()}">
 <header>
 <h2 id="${id}-heading">${message.heading()}</h2>
 <p class="title">${message.title()}</p>
@@ -27,11 +27,14 @@
 !{int next = 0;}
 @for(var row : message.rows())
 @if(row.offset() > next)
-<div class="left-out">${row.offset() - next} more bytes</div>
+<div class="left-out">${message.omitted(row.offset() - next)}</div>
 @endif
 !{next = row.offset() + row.cells().size();}
 <div role="row"><span role="rowheader">${row.label()}</span>@for(var cell : ForSupport.of(row.cells()))@if(cell.getIndex() == 8)<span class="half"><span role="rowheader" aria-hidden="true"> ${row.halfLabel()}</span>@endif <span role="gridcell" class="${cell.get().styles()}" id="${cell.get().id()}">${cell.get().hex()}</span>@endfor@if(row.cells().size() > 8)</span>@endif@for(int i = row.cells().size(); i < 16; i++)<i></i>@endfor<span class="ascii" aria-hidden="true"> |${row.text()}|</span></div>
 @endfor
+@if(next < message.size())
+<div class="left-out">${message.omitted(message.size() - next)}</div>
+@endif
 </div>
 <aside class="inspector" aria-label="${message.heading()}: selected part" hidden>
 <p class="hint">Point at a byte, a row or a line of the schema: this panel describes it and its encoding. Arrow keys move, Enter pins, Escape unpins.</p>
@@ -42,7 +45,7 @@
 <h3 class="hidden" id="${id}-fields">Object tree</h3>
 <div class="tree code" role="tree" id="${id}-tree" aria-labelledby="${id}-fields" tabindex="-1">
 @for(var row : message.tree())
-<div role="treeitem" id="${anchors.take(row.field())}" aria-level="${row.level()}" class="${row.section()}@if(row.failed()) failed@endif" data-part="${row.part()}" data-bytes="${row.offset()}-${row.end()}" data-field="${row.field().isEmpty() ? null : row.field()}"><span class="name"><i aria-hidden="true">${row.branch()}</i><b>${row.name()}</b></span> <span class="cells"><span class="type">${row.type()}</span> <span class="value">${row.value()}</span> <span class="place">${row.place()}</span> <span class="note">${row.note()}</span></span></div>
+<div role="treeitem" id="${anchors.take(row.field())}" aria-level="${row.level()}" class="${row.section()}@if(row.failed()) failed@endif" data-part="${row.part()}" data-bytes="${row.offset()}-${row.end()}" data-field="${row.field().isEmpty() ? null : row.field()}" data-value="${row.wholeValue()}" data-hex="${row.hex()}"><span class="name"><i aria-hidden="true">${row.branch()}</i><b>${row.name()}</b></span> <span class="cells"><span class="type">${row.type()}</span> <span class="value">${row.value()}</span> <span class="place">${row.place()}</span> <span class="note">${row.note()}</span></span></div>
 @endfor
 </div>
 @if(!message.schema().isEmpty())

@@ -4,6 +4,7 @@
 @param boolean live
 @param boolean custom = false
 @param Map<String, String> messageNames = Map.of()
+@param Map<String, String> versions = Map.of()
 @template.layout(custom = custom, title = "Search", description = custom ? "Search messages and fields." : "Search APIs, fields, errors and KIPs.", head = custom ? null : @`
 <script src="assets/explainer.js" defer></script>
 `, content = @`
@@ -18,9 +19,9 @@
 <table class="list results">
 <caption>${custom ? "Messages" : "APIs and messages"}</caption>
 <thead><tr><th scope="col">Name</th>@if(hasKeys)<th scope="col">Key</th>@endif</tr></thead>
-<tbody>
+<tbody class="messages">
 @for(var message : page.messages())
-<tr class="entry" data-messages="${messageNames.get(message.key())}" hidden="${page.hidden().contains(message.name())}"><th scope="row"><a href="${message.file()}">${message.name()}</a></th>@if(hasKeys)<td class="key">${message.key()}</td>@endif</tr>
+<tr class="entry" data-messages="${messageNames.get(message.key())}" hidden="${page.hidden().contains(message.name())}"><th scope="row"><a href="${message.file()}" data-versions="${versions.get(message.name())}">${message.name()}</a></th>@if(hasKeys)<td class="key">${message.key()}</td>@endif</tr>
 @endfor
 </tbody>
 </table>

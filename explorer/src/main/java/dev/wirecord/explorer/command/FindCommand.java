@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         descriptionHeading = "%n",
         parameterListHeading = "%n",
         description = "A name must contain all words, ignoring case. The name of a request or response, such as"
-                + " FetchRequest, finds its API. Errors are also found as by \"wirecord error\". KIPs are found by number, and by the words of the schemas that"
+                + " FetchRequest, finds its API, and so do \"Fetch v12\" and \"API key 1\". Errors are also found as by \"wirecord error\". KIPs are found by number, and by the words of the schemas that"
                 + " mention them.",
         footerHeading = "%nExamples:%n",
         footer = {

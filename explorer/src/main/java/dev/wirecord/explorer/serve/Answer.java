@@ -37,7 +37,11 @@ record Answer(int status, String mediaType, byte[] content, Map<String, String> 
     }
 
     static Answer html(String page) {
-        return new Answer(OK, "text/html; charset=utf-8", page.getBytes(StandardCharsets.UTF_8));
+        return html(OK, page);
+    }
+
+    static Answer html(int status, String page) {
+        return new Answer(status, "text/html; charset=utf-8", page.getBytes(StandardCharsets.UTF_8));
     }
 
     static Answer plain(int status, String sentence) {

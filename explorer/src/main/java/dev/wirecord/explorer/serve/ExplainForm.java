@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.wirecord.explorer.input.InputException;
 import dev.wirecord.explorer.input.MessageChoice;
+import dev.wirecord.explorer.site.ExplainPage;
 import dev.wirecord.explorer.site.Site;
+import dev.wirecord.explorer.site.paging.Pager;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,23 +23,24 @@ import java.util.zip.InflaterInputStream;
  * A submitted form of the page "Explain bytes", and its link. A link's query has the same parameters as the URL fragment of
  * the static page: the input is deflated, and encoded in URL-safe base64.
  *
- * @param isWhole whether the user has asked for all bytes of long input
+ * @param page the number of the requested page, or {@link Pager#OVERVIEW}
  */
-record ExplainForm(String input, MessageChoice choice, boolean isWhole) {
+record ExplainForm(String input, MessageChoice choice, int page) {
 
     static final String INPUT = "input";
 
-    /** Browsers take long to lay out a text area with more characters. */
-    private static final int LONGEST_SHOWN = 256 * 1024;
+    /** The hidden field with earlier input that is too long for the text area. */
+    static final String KEPT = "kept";
 
     /** Some chat and mail programs truncate longer addresses. */
     private static final int LONGEST_LINK = 8000;
 
-    private static final int MAX_LINKED_BYTES = 4 * LONGEST_SHOWN;
+    private static final int MAX_LINKED_BYTES = 4 * ExplainPage.LONGEST_SHOWN;
 
     /** Reads the fields of a POST request. */
     static ExplainForm posted(FormFields fields) {
-        return of(fields.get(INPUT), fields);
+        String input = fields.get(INPUT);
+        return of(input.isBlank() && !fields.get(KEPT).isEmpty() ? fields.get(KEPT) : input, fields);
     }
 
     /**
@@ -66,24 +69,22 @@ record ExplainForm(String input, MessageChoice choice, boolean isWhole) {
                 fields.get("message"),
                 fields.get("version").strip(),
                 !fields.get("frame").equals("no"));
-        return new ExplainForm(input, choice, fields.get("whole").equals("yes"));
-    }
-
-    /** Returns whether the page shows the input in its form again. */
-    boolean isInputShown() {
-        return input.length() <= LONGEST_SHOWN;
+        // A button sends its page along with the number that is typed into "Go to page".
+        String page = fields.get("page").isEmpty() ? fields.get("goto") : fields.get("page");
+        // Saved links may have whole=yes.
+        return new ExplainForm(input, choice, fields.get("whole").equals("yes") ? 1 : Pager.parse(page));
     }
 
     /** Returns the address of the page for this form; empty if it would be too long. */
     Optional<String> link() {
-        if (!isInputShown()) {
+        if (input.length() > ExplainPage.LONGEST_SHOWN) {
             return Optional.empty();
         }
         // The input comes last, so that any truncation makes the link invalid.
         String query = parameter("message", choice.message())
                 + parameter("version", choice.version())
                 + (choice.isFrame() ? "" : "frame=no&")
-                + (isWhole ? "whole=yes&" : "")
+                + (page == Pager.OVERVIEW ? "" : "page=" + page + "&")
                 + INPUT + "=" + Base64.getUrlEncoder().withoutPadding().encodeToString(deflatedInput());
         return query.length() > LONGEST_LINK ? Optional.empty() : Optional.of(Site.EXPLAIN + "?" + query);
     }

@@ -15,9 +15,10 @@ final class FormParts {
             Pattern.compile("multipart/form-data\\s*;.*?boundary=\"?([^\";]+)\"?.*", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern NAME = Pattern.compile("(?i)content-disposition:.*?;\\s*name=\"([^\"]*)\"");
+    private static final Pattern FILE_NAME = Pattern.compile("(?i);\\s*filename=\"[^\"]");
     private static final byte[] END_OF_HEAD = "\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
-    /** The part whose content takes the place of the input if there is any. */
+    /** The part whose content replaces the input if a file was chosen, even an empty one. */
     private static final String FILE = "file";
 
     private FormParts() {}
@@ -44,14 +45,20 @@ final class FormParts {
             if (end == form.length) {
                 break;
             }
-            Matcher name = NAME.matcher(new String(form, start, head - start, StandardCharsets.UTF_8));
+            String headers = new String(form, start, head - start, StandardCharsets.UTF_8);
+            Matcher name = NAME.matcher(headers);
             int content = head + END_OF_HEAD.length;
-            if (name.find() && content < end) {
+            if (name.find()
+                    && (content < end
+                            || (content == end && FILE_NAME.matcher(headers).find()))) {
                 boolean isFile = name.group(1).equals(FILE);
                 String value = isFile
                         ? FoundMessages.textOf(Arrays.copyOfRange(form, content, end))
                         : new String(form, content, end - content, StandardCharsets.UTF_8);
                 values.put(isFile ? ExplainForm.INPUT : name.group(1), value);
+                if (isFile) {
+                    values.remove(ExplainForm.KEPT);
+                }
             }
             start = end + delimiter.length;
         }

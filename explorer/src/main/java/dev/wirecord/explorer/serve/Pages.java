@@ -7,6 +7,8 @@ import dev.wirecord.explorer.site.Asset;
 import dev.wirecord.explorer.site.ExplainPage;
 import dev.wirecord.explorer.site.Licenses;
 import dev.wirecord.explorer.site.Site;
+import dev.wirecord.explorer.site.Templates;
+import java.util.Map;
 import java.util.Optional;
 
 /** What is served under which path. */
@@ -45,7 +47,7 @@ final class Pages {
             }
         }
         Optional<Answer> page = site.page(name).map(Answer::html);
-        return page.orElseGet(() -> Answer.plain(Answer.NOT_FOUND, "Page not found."));
+        return page.orElseGet(() -> Answer.html(Answer.NOT_FOUND, Templates.render("missing", Map.of())));
     }
 
     /** The answer to a form. */

@@ -30,6 +30,7 @@ final class FrameScripts implements Closeable {
     private int exchangesInScript;
     private long bytesInScript;
     private long bytes;
+    private long largeBytes;
 
     /** @param site the page's directory */
     FrameScripts(Path site, Limits limits) {
@@ -49,7 +50,9 @@ final class FrameScripts implements Closeable {
             out = next();
         }
         String responseText = response.isPresent() ? text(response.get()) : "null";
-        String decoded = records.isEmpty() ? "" : "," + literal(records.getBytes(StandardCharsets.UTF_8));
+        byte[] lines = records.getBytes(StandardCharsets.UTF_8);
+        bytes += lines.length;
+        String decoded = records.isEmpty() ? "" : "," + literal(lines);
         out.write("[" + id.apiKey() + "," + id.apiVersion() + "," + text(request) + "," + responseText + decoded
                 + "],\n");
         return scripts + "-" + exchangesInScript++;
@@ -80,20 +83,30 @@ final class FrameScripts implements Closeable {
         }
     }
 
-    /** Returns a frame as a string literal in base64, which cannot break out of the quotes. */
+    /**
+     * Returns a frame as a string literal in base64, which cannot break out of the quotes. A frame beyond the limits becomes
+     * an array of its beginning and its captured size.
+     */
     private String text(ByteBuffer frame) {
-        byte[] kept = new byte[frame.remaining() <= maxWholeSize() ? frame.remaining() : Limits.BEGINNING];
+        int size = frame.remaining();
+        boolean isLarge = size > limits.wholeFrame();
+        boolean isWhole = isLarge ? largeBytes + size <= limits.largeFrames() : size <= maxWholeSize();
+        byte[] kept = new byte[isWhole ? size : Limits.BEGINNING];
         frame.duplicate().get(kept);
-        return literal(kept);
+        if (isLarge && isWhole) {
+            largeBytes += size;
+        } else {
+            bytes += kept.length;
+        }
+        return isWhole ? literal(kept) : "[" + literal(kept) + "," + size + "]";
     }
 
-    /** Returns the size up to which the next frame is stored completely. */
+    /** Returns the size up to which the next frame is stored completely, unless it is a large one. */
     int maxWholeSize() {
         return bytes < limits.allFrames() ? limits.wholeFrame() : Limits.BEGINNING;
     }
 
     private String literal(byte[] kept) {
-        bytes += kept.length;
         bytesInScript += kept.length;
         return '"' + Base64.getEncoder().encodeToString(kept) + '"';
     }

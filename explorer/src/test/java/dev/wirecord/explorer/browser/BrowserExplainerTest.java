@@ -17,6 +17,8 @@ import dev.wirecord.explorer.older.OlderKafka;
 import dev.wirecord.explorer.site.MessageView;
 import dev.wirecord.explorer.site.MessageViews;
 import dev.wirecord.explorer.site.Templates;
+import dev.wirecord.explorer.site.paging.InputPages;
+import dev.wirecord.explorer.site.paging.Pager;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ProduceRequestBuilder;
@@ -107,11 +109,17 @@ class BrowserExplainerTest {
             }
         }
         String isLong = HexFormat.of().formatHex(produce(Compression.NONE, 300));
-        add(isLong, false);
-        add(isLong, true);
+        add(isLong, Pager.OVERVIEW);
+        add(isLong, 1);
+        String value = "\"J\u00fcrgen\" \\ \ud83d\ude00\n\u202e".repeat(5000);
+        for (Compression compression : List.of(Compression.NONE, Compression.GZIP)) {
+            for (int page = 0; page <= 3; page++) {
+                add(HexFormat.of().formatHex(ProduceFrames.of(compression, 1, 1, _ -> value)), page);
+            }
+        }
         String response = HexFormat.of().formatHex(SmallestMessage.response(REGISTRY, ApiKeys.HEARTBEAT, 4));
         for (String text : List.of(response, HEARTBEAT + HEARTBEAT + response, PACKET, LOGGED, "no bytes", "")) {
-            add(text, false);
+            add(text, Pager.OVERVIEW);
         }
         // Too short, without the header's tag section, little-endian, without a size, and with a wrong correlation id.
         for (String faulty : List.of(
@@ -120,14 +128,14 @@ class BrowserExplainerTest {
                 "0c000000 0000002a 00 01020304 001b 00",
                 "0000002a 00 01020304 001b 00",
                 "0000000c 0000002b 00 01020304 001b 00")) {
-            add(HEARTBEAT + faulty, false);
+            add(HEARTBEAT + faulty, Pager.OVERVIEW);
         }
-        add("{ok,<<0,0,0,14,18:16,0:16,7:32,4:16,\"test\">>}", false);
-        add("\033[1;32m" + HEARTBEAT + "\033[0m", false);
-        add("|00000000| 00 00 00 06 00 00 00 07 | 00 00                   |00000000|00      |", false);
-        add("(".repeat(20_000), false);
-        add("[".repeat(20_000) + HEARTBEAT, false);
-        add(" ".repeat(300_000) + HEARTBEAT, false);
+        add("{ok,<<0,0,0,14,18:16,0:16,7:32,4:16,\"test\">>}", Pager.OVERVIEW);
+        add("\033[1;32m" + HEARTBEAT + "\033[0m", Pager.OVERVIEW);
+        add("|00000000| 00 00 00 06 00 00 00 07 | 00 00                   |00000000|00      |", Pager.OVERVIEW);
+        add("(".repeat(20_000), Pager.OVERVIEW);
+        add("[".repeat(20_000) + HEARTBEAT, Pager.OVERVIEW);
+        add(" ".repeat(300_000) + HEARTBEAT, Pager.OVERVIEW);
         // Kafka 4 no longer has this version.
         addRequest(SmallestMessage.request(OlderKafka.registry(), 1, 0));
         addRequest("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -209,7 +217,7 @@ class BrowserExplainerTest {
     }
 
     private void addRequest(byte[] frame) {
-        add(HexFormat.of().formatHex(frame), false);
+        add(HexFormat.of().formatHex(frame), Pager.OVERVIEW);
     }
 
     private void addResponse(byte[] frame, int apiKey, int version) {
@@ -217,24 +225,17 @@ class BrowserExplainerTest {
     }
 
     private void add(byte[] bytes, MessageChoice choice) {
-        add(HexFormat.of().formatHex(bytes), choice, false);
+        add(HexFormat.of().formatHex(bytes), choice, Pager.OVERVIEW);
     }
 
-    private void add(String text, boolean isWhole) {
-        add(text, MessageChoice.AUTOMATIC, isWhole);
+    private void add(String text, int page) {
+        add(text, MessageChoice.AUTOMATIC, page);
     }
 
-    private void add(String text, MessageChoice choice, boolean isWhole) {
-        int longestWhole = isWhole ? Integer.MAX_VALUE : MessageViews.LONGEST_WHOLE;
+    private void add(String text, MessageChoice choice, int page) {
         String html;
         try {
-            FoundMessages found = FoundMessages.in(
-                    new InputReader(REGISTRY).text(text),
-                    choice,
-                    REGISTRY,
-                    MessageViews.explainers(longestWhole),
-                    Integer.MAX_VALUE);
-            html = html(found.notes(), MessageViews.ofAll(REGISTRY, found.messages(), longestWhole));
+            html = html(new InputPages(REGISTRY, new InputReader(REGISTRY).text(text), choice).page(page), true);
         } catch (InputException e) {
             html = e.getMessage();
         }
@@ -245,13 +246,15 @@ class BrowserExplainerTest {
                 choice.version(),
                 "frame",
                 choice.isFrame() ? "yes" : "no",
-                "whole",
-                isWhole);
+                "page",
+                page);
         cases.add(new Case(text, options, text.isEmpty() ? FoundMessages.EMPTY : html));
     }
 
-    private static String html(List<String> notes, List<MessageView> views) {
-        return Templates.render("explained", Map.of("notes", notes, "views", views));
+    private static String html(InputPages.Page page, boolean hasLegend) {
+        return Templates.render(
+                "explained",
+                Map.of("notes", page.notes(), "views", page.views(), "pager", page.pager(), "hasLegend", hasLegend));
     }
 
     /** A request that is cut off, or in which a byte is another. */
@@ -331,7 +334,8 @@ class BrowserExplainerTest {
 
     private static void assertExplained(MessageTree expected, byte[] bytes, Map<String, Object> options) {
         MessageView view = MessageViews.of(REGISTRY, "one", "First", expected);
-        assertEquals(Templates.render("message", Map.of("message", view)), explainedBytes(bytes, options));
+        assertEquals(
+                html(new InputPages.Page(List.of(), List.of(view), Pager.NONE), false), explainedBytes(bytes, options));
     }
 
     private static Object explainedBytes(byte[] bytes, Map<String, Object> options) {

@@ -111,6 +111,21 @@ class ComparisonTest {
     }
 
     @Test
+    void anAddressWithAMissingVersionGetsANote() {
+        for (BothSites site : BothSites.values()) {
+            site.open("Fetch-versions.html#v3-v4");
+            assertEquals(
+                    List.of("This page has no v3: it compares v4 to v18. It shows the last two versions instead."),
+                    browser.visibleTexts(".notice"));
+            browser.choose("#from", "4");
+            assertEquals(List.of(), browser.visibleTexts(".notice"));
+
+            site.open("Fetch-versions.html#v13-v12");
+            assertEquals(List.of("From v12 to v13"), shownPair());
+        }
+    }
+
+    @Test
     void withoutScriptsLinksChooseThePair() {
         browser.allowScripts(false);
         try {

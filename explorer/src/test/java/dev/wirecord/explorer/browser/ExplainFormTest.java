@@ -170,14 +170,14 @@ class ExplainFormTest {
         String input = fitsInALink ? request(new byte[6000]) : randomRequest(6000);
         explain(input);
         assertFalse(browser.elements(".left-out").isEmpty());
-        assertEquals("Show all 6032 bytes", browser.text("#all"));
+        assertEquals("Show all", browser.text(".all"));
 
-        click("#all");
+        click(".all");
         assertEquals(6032L, browser.script("return document.querySelectorAll('[role=gridcell]').length"));
 
         browser.reload();
         awaitShown(input, "SyncGroupRequest v0");
-        assertEquals(List.of(), browser.elements(".left-out, #all"));
+        assertEquals(List.of(), browser.elements(".left-out, .pager"));
     }
 
     @Test
@@ -215,6 +215,28 @@ class ExplainFormTest {
         explain("```hex\n" + HEARTBEAT + "\n```\n");
 
         assertEquals(List.of("HeartbeatRequest v4"), messages());
+    }
+
+    @Test
+    void readsACodeFenceBetweenSentencesWithoutLinkingThem() {
+        explain("My client sends this:\n```\n" + HEARTBEAT + "\n```\nThe password is hunter2.");
+
+        assertEquals(List.of("HeartbeatRequest v4"), messages());
+        assertNoLink("the sentences");
+    }
+
+    @Test
+    void anEmptyFileDoesNotLeaveTheEarlierInput(@TempDir Path folder) throws IOException {
+        explain(HEARTBEAT);
+        unfold();
+        browser.element("#file")
+                .sendKeys(Files.createFile(folder.resolve("empty.bin")).toString());
+        if (site == BothSites.SERVED) {
+            click("form button");
+        }
+        browser.await(() -> !browser.elements("#error").isEmpty());
+
+        assertEquals("The input is empty. Paste bytes, or choose a file.", browser.text("#error"));
     }
 
     @Test

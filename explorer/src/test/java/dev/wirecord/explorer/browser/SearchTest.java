@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explorer.serve.PageServer;
@@ -9,6 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.openqa.selenium.Keys;
 
 /** Finding fields, errors and proposals, in a folder and on a server. */
@@ -48,6 +52,41 @@ class SearchTest {
         browser.await(() -> browser.address().contains("#request-"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "STATIC, index.html, Fetch v12, Fetch-v12.html",
+        "SERVED, search.html, FetchRequest version 12, Fetch-v12.html",
+        "STATIC, search.html, fetch v2, Fetch-v2.html",
+        "SERVED, index.html, api key 18, ApiVersions.html",
+        "STATIC, search.html, API key 18, ApiVersions.html"
+    })
+    void aVersionOrAKeyOpensItsPage(BothSites site, String page, String text, String expected) {
+        site.open(page);
+        browser.element("#query").sendKeys(text, Keys.ENTER);
+
+        browser.await(() -> !browser.address().contains(page));
+        assertTrue(browser.address().endsWith("/" + expected), browser.address());
+    }
+
+    @ParameterizedTest
+    @EnumSource(BothSites.class)
+    void theFilteredIndexHasNoEmptyTable(BothSites site) {
+        site.open("index.html?q=heartbeat+v99");
+
+        assertEquals(List.of("APIs"), browser.visibleTexts("caption"));
+        assertEquals(" (has no v99)", browser.element(".entry:not([hidden]) a").getDomAttribute("data-suffix"));
+    }
+
+    @Test
+    void aMissingPageLinksToTheIndex() {
+        BothSites.SERVED.open("no/such/page.html");
+        assertEquals("Page not found", browser.text("h1"));
+        assertTrue(browser.element("#theme").isDisplayed(), "the assets are found");
+
+        browser.element("main a").click();
+        browser.await(() -> browser.title().equals("All Kafka APIs"));
+    }
+
     @Test
     void theScriptAndTheServerFindTheSame() throws IOException {
         try (PageServer server = PageServer.start(CodecRegistry.load(), 0)) {
@@ -57,6 +96,8 @@ class SearchTest {
                     "KIP-516",
                     "TxnOffset",
                     "FetchRequest",
+                    "apiKey=1, apiVersion=12",
+                    "Fetch v12",
                     "valid",
                     "replica not",
                     "-1",

@@ -7,10 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.explain.Explainer;
 import dev.wirecord.explorer.input.FoundMessages;
 import dev.wirecord.explorer.input.GivenBytes;
 import dev.wirecord.explorer.input.MessageChoice;
+import dev.wirecord.explorer.site.paging.Pager;
+import dev.wirecord.explorer.site.paging.Selection;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class MalformedRequestTest {
 
         JsonNode advice = Run.of("explain", "--json", frame).expect(1).json().at("/messages/0/advice");
         List<String> notes = FoundMessages.in(
-                        given, MessageChoice.AUTOMATIC, CodecRegistry.load(), (known, size) -> new Explainer(known), 1)
+                        given, MessageChoice.AUTOMATIC, CodecRegistry.load(), Selection.of(Pager.OVERVIEW, 1))
                 .notes();
 
         assertContains(advice.get(0).asText(), "This is a guess.");

@@ -1,6 +1,7 @@
 package dev.wirecord.explorer.site;
 
 import dev.wirecord.explorer.input.MessageChoice;
+import dev.wirecord.explorer.site.paging.InputPages;
 import dev.wirecord.schema.MessageSchema;
 import dev.wirecord.schema.MessageType;
 import java.util.List;
@@ -27,18 +28,22 @@ public record ExplainPage(
         String error,
         @Nullable Result result) {
 
+    /** Browsers take long to lay out a text area with more characters. */
+    public static final int LONGEST_SHOWN = 256 * 1024;
+
     /**
      * The server's explanation of the input.
      *
-     * @param notes what else there is to say of the bytes, a sentence each
-     * @param views the explanation of each message; empty for long input
-     * @param text the explanation of long input, as a terminal shows it; otherwise empty
+     * @param page the overview, or the requested page
      * @param link the address of this page; empty if the input is private or too long
      * @param whyPrivate why the browser must not store the input; empty if it may
-     * @param expandsTo the number of bytes that the button "Show all" shows; 0 for no button
      */
-    public record Result(
-            List<String> notes, List<MessageView> views, String text, String link, String whyPrivate, int expandsTo) {}
+    public record Result(InputPages.Page page, String link, String whyPrivate) {}
+
+    /** Returns whether the input is in the text area. Longer input is in a hidden field. */
+    public boolean isInputShown() {
+        return input.length() <= LONGEST_SHOWN;
+    }
 
     /** The page before anything is put in, for some messages to choose from. */
     public static ExplainPage blank(List<MessageSchema> messages) {

@@ -12,6 +12,6 @@ public final class Layout {
     /** Wraps content in a page without navigation; {@code head} is appended to the page's head element. */
     public static Content standalone(String title, String description, Content head, Content content) {
         return output -> JtelayoutGenerated.render(
-                (HtmlTemplateOutput) output, null, title, description, content, head, true, false);
+                (HtmlTemplateOutput) output, null, title, description, content, head, true, false, "");
     }
 }

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param schema the lines of its schema; none when nobody knows it, or when they are with another message
  * @param parts why its parts are there; parts with the same reasons are one
  * @param faults what is wrong with the bytes, in their order
+ * @param isAbridged whether any bytes, list elements or parts of values are omitted
+ * @param hint tells the user where omitted parts are; may be empty
  */
 public record MessageView(
         String id,
@@ -31,13 +33,20 @@ public record MessageView(
         String schemaOf,
         List<SchemaRow> schema,
         List<Part> parts,
-        List<Fault> faults) {
+        List<Fault> faults,
+        boolean isAbridged,
+        String hint) {
 
     private static final int LONG = 1000;
 
     /** Whether there are more rows than a browser can lay out at once in a moment. */
     public boolean isLong() {
         return Math.max(rows.size(), tree.size()) > LONG;
+    }
+
+    /** Returns the text for omitted bytes in the grid. */
+    public String omitted(int bytes) {
+        return (bytes + " more bytes " + hint).strip();
     }
 
     /** Returns the anchors for one rendering of this view. */
@@ -124,6 +133,8 @@ public record MessageView(
      * @param name its name
      * @param type its type
      * @param value its value
+     * @param wholeValue the value for the panel if the row abbreviates it; otherwise null
+     * @param hex its bytes if they are decompressed data, which the grid lacks; otherwise null
      * @param place its offset and size in words
      * @param note what it is for
      * @param failed whether the bytes are wrong here
@@ -139,6 +150,8 @@ public record MessageView(
             String name,
             String type,
             String value,
+            @Nullable String wholeValue,
+            @Nullable String hex,
             String place,
             String note,
             boolean failed) {}

@@ -2,17 +2,18 @@ package dev.wirecord.explorer.site;
 
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.explain.ByteGrid;
-import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.Failure;
 import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explain.SchemaLine;
 import dev.wirecord.explain.SchemaPrinter;
-import dev.wirecord.explain.TextRenderer;
 import dev.wirecord.explain.TreeLine;
 import dev.wirecord.explorer.facts.DisplayValues;
-import dev.wirecord.explorer.input.MessageSequence;
+import dev.wirecord.explorer.site.paging.Excerpt;
+import dev.wirecord.explorer.site.paging.OwnCuts;
+import dev.wirecord.explorer.site.paging.Scope;
+import dev.wirecord.explorer.site.paging.WholeValues;
 import dev.wirecord.schema.FieldSchema;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,33 +24,26 @@ import java.util.Set;
 /** Makes the view of a message from its tree. */
 public final class MessageViews {
 
-    /** The longest message that is shown whole unless somebody asks: browsers take long for thousands of bytes. */
-    public static final int LONGEST_WHOLE = 4 * 1024;
-
-    /** Input with more bytes is long: each byte is a cell that a browser has to lay out. */
-    public static final int MAX_CELLS = 16 * 1024;
-
-    /** How many elements of a list the tree of a longer message has at each end. */
-    public static final int ELEMENTS = 3;
-
-    private static final int ROWS_AT_EACH_END = 16;
     private static final int BRANCH = "+-- ".length();
-
-    /** How many records of a batch, and batches of a field, are shown. */
-    private static final int MOST_RECORDS = 20;
 
     private final String id;
     private final MessageTree tree;
+    private final Scope scope;
     private final FieldKeys keys;
+    private final Excerpt excerpt;
+    private final OwnCuts cuts;
     private final List<TreeLine> lines;
     private final ByteGrid grid;
 
-    private MessageViews(String id, MessageTree tree, int rowsAtEachEnd) {
+    private MessageViews(String id, MessageTree tree, Scope scope) {
         this.id = id;
         this.tree = tree;
+        this.scope = scope;
         this.keys = tree.schema() == null ? null : FieldKeys.of(tree.schema().body(), tree.version());
-        this.lines = TextRenderer.lines(tree, MOST_RECORDS);
-        this.grid = ByteGrid.of(tree, rowsAtEachEnd);
+        this.excerpt = new Excerpt(tree, scope.window());
+        this.cuts = new OwnCuts(tree, scope);
+        this.lines = excerpt.lines();
+        this.grid = excerpt.grid();
     }
 
     /**
@@ -64,9 +58,9 @@ public final class MessageViews {
         return of(registry, id, heading, tree, id);
     }
 
-    /** The view of a long message, without most of its bytes: what is wrong is there, and so are both ends. */
-    public static MessageView endsOf(CodecRegistry registry, String id, String heading, MessageTree tree) {
-        return of(registry, id, heading, tree, id, ROWS_AT_EACH_END);
+    /** Returns the view of a tree that was explained for a scope. */
+    public static MessageView of(CodecRegistry registry, String id, String heading, MessageTree tree, Scope scope) {
+        return of(registry, id, heading, tree, id, scope);
     }
 
     /**
@@ -75,63 +69,45 @@ public final class MessageViews {
      * @param schemaOf the id of the message that has the lines of the schema
      */
     static MessageView of(CodecRegistry registry, String id, String heading, MessageTree tree, String schemaOf) {
-        return of(registry, id, heading, tree, schemaOf, Integer.MAX_VALUE);
+        return of(registry, id, heading, tree, schemaOf, Scope.ALL);
     }
 
     private static MessageView of(
-            CodecRegistry registry, String id, String heading, MessageTree tree, String schemaOf, int rowsAtEachEnd) {
+            CodecRegistry registry, String id, String heading, MessageTree tree, String schemaOf, Scope scope) {
         MessageTree named = new DisplayValues(registry).in(tree);
-        MessageViews views = new MessageViews(id, named, rowsAtEachEnd);
+        MessageViews views = new MessageViews(id, named, scope);
         Parts parts = Parts.of(registry, named, views.lines);
+        List<MessageView.TreeRow> rows = views.tree(parts);
         return new MessageView(
                 id,
                 heading,
-                tree.title(),
+                views.cuts.title(),
                 tree.version(),
                 tree.root().size(),
                 views.grid(),
-                views.tree(parts),
+                rows,
                 schemaOf,
                 schemaOf.equals(id) ? views.schema() : List.of(),
                 parts.all(),
-                views.faults());
+                views.faults(),
+                views.omitsParts() || rows.stream().anyMatch(row -> row.wholeValue() != null),
+                scope.hint());
     }
 
-    /**
-     * The explainers for messages of which views are made: those of longer ones leave out what no view shows.
-     *
-     * @param longestWhole the longest message that is shown whole
-     */
-    public static MessageSequence.Explainers explainers(int longestWhole) {
-        return (registry, size) -> {
-            Explainer whole = new Explainer(registry);
-            return size <= longestWhole ? whole : whole.abridged(ELEMENTS);
-        };
+    private boolean omitsParts() {
+        return grid.rows().size() * ByteGrid.BYTES_PER_ROW < tree.root().size()
+                || lines.stream().anyMatch(line -> Excerpt.isOmission(line.node()))
+                || tree.failures().stream().anyMatch(OwnCuts::isOverLimit);
     }
 
-    /**
-     * The views of messages that follow each other.
-     *
-     * @param longestWhole the longest message that is shown whole
-     */
-    public static List<MessageView> ofAll(CodecRegistry registry, List<MessageTree> messages, int longestWhole) {
-        List<MessageView> views = new ArrayList<>();
-        for (MessageTree message : messages) {
-            String number = views.isEmpty() ? "" : String.valueOf(views.size() + 1);
-            String heading = ("Explanation " + number).strip();
-            String id = "message" + number;
-            views.add(
-                    message.root().size() <= longestWhole
-                            ? of(registry, id, heading, message)
-                            : endsOf(registry, id, heading, message));
-        }
-        return views;
+    private List<Failure> errors() {
+        return tree.failures().stream().filter(cuts::isError).toList();
     }
 
     private List<MessageView.GridRow> grid() {
         int[] owners = linesOfBytes();
         Set<Integer> linked = new HashSet<>();
-        tree.failures().forEach(failure -> linked.add(cellOf(failure)));
+        errors().forEach(failure -> linked.add(cellOf(failure)));
         List<MessageView.GridRow> rows = new ArrayList<>();
         for (ByteGrid.Row row : grid.rows()) {
             List<MessageView.Cell> cells = new ArrayList<>();
@@ -141,7 +117,7 @@ public final class MessageViews {
                         cell.value(),
                         LegendEntry.style(cell.section()),
                         offset == 0 || owners[offset] != owners[offset - 1],
-                        lines.get(owners[offset]).node().failure() != null,
+                        cuts.isError(lines.get(owners[offset]).node().failure()),
                         linked.contains(offset) ? cellId(offset) : null));
             }
             rows.add(new MessageView.GridRow(row.offset(), cells));
@@ -172,7 +148,7 @@ public final class MessageViews {
 
     private List<MessageView.Fault> faults() {
         List<MessageView.Fault> faults = new ArrayList<>();
-        for (Failure failure : tree.failures()) {
+        for (Failure failure : errors()) {
             boolean hasBytes = tree.root().size() > 0;
             faults.add(new MessageView.Fault(failure.toString(), hasBytes ? cellId(cellOf(failure)) : null));
         }
@@ -196,6 +172,10 @@ public final class MessageViews {
             ancestors.subList(level(line) - 1, ancestors.size()).clear();
             boolean isDimmed = !ancestors.isEmpty() && isWirePart(node, ancestors.get(ancestors.size() - 1));
             ancestors.add(node);
+            Excerpt.Slice slice = excerpt.slice(node);
+            String value = value(line);
+            String whole = slice == null ? value : WholeValues.of(line, value, slice);
+            boolean isCut = scope.window() == null && !whole.equals(value);
             rows.add(new MessageView.TreeRow(
                     parts.of(line),
                     level(line),
@@ -204,14 +184,29 @@ public final class MessageViews {
                     start(line),
                     end(line),
                     line.branch(),
-                    node.name(),
+                    node.kind() == NodeKind.ERROR && node.name().equals("error") && !cuts.isError(node.failure())
+                            ? "rest"
+                            : node.name(),
                     node.type(),
-                    value(line),
+                    isCut ? value : whole,
+                    isCut ? whole : null,
+                    line.decompressed() && slice != null && node.children().isEmpty() ? WholeValues.hex(slice) : null,
                     line.place().strip(),
-                    isText(node) ? "" : line.note(),
-                    node.failure() != null));
+                    note(line),
+                    cuts.isError(node.failure())));
         }
         return rows;
+    }
+
+    private String note(TreeLine line) {
+        MessageNode node = line.node();
+        if (Excerpt.isOmission(node)) {
+            return scope.hint();
+        }
+        if (node.failure() != null && !cuts.isError(node.failure())) {
+            return cuts.note(node.failure());
+        }
+        return isText(node) ? "" : line.note();
     }
 
     /** Returns whether a node is only encoding: framing, tags, or a part of a value that its parent's row shows. */

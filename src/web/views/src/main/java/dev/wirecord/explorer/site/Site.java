@@ -11,12 +11,15 @@ import dev.wirecord.explorer.site.releases.RemovedVersion;
 import dev.wirecord.logical.MessageAbout;
 import dev.wirecord.net.internal.release.Releases;
 import dev.wirecord.schema.MessageSchema;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +35,8 @@ public final class Site {
 
     /** The script that tells the explainer of a page what the registry has. */
     static final String SCHEMAS = "assets/schemas.js";
+
+    private static final Pattern VERSION_PAGE = Pattern.compile("(.+)-v([0-9]+)\\.html");
 
     private final CodecRegistry registry;
     private final List<Subject> apis;
@@ -136,6 +141,8 @@ public final class Site {
                         custom,
                         "messageNames",
                         search.messageNames(),
+                        "versions",
+                        versionsWithPages(),
                         "own",
                         own,
                         "replacements",
@@ -162,8 +169,19 @@ public final class Site {
     }
 
     private String render(String template, Object page) {
-        return Templates.render(
-                template, Map.of("page", page, "live", live, "custom", custom, "messageNames", search.messageNames()));
+        return Templates.render(template, Map.of("page", page, "live", live, "custom", custom));
+    }
+
+    /** Returns the versions that have a page, including removed ones, separated by spaces, by the name of their subject. */
+    private Map<String, String> versionsWithPages() {
+        Map<String, String> versions = new HashMap<>();
+        for (String path : pages.keySet()) {
+            Matcher page = VERSION_PAGE.matcher(path);
+            if (page.matches()) {
+                versions.merge(page.group(1), page.group(2), (earlier, next) -> earlier + " " + next);
+            }
+        }
+        return versions;
     }
 
     private ExplainPage explain() {
@@ -190,7 +208,19 @@ public final class Site {
 
     /** The HTML of the page with what has all words of a text in its name; of everything for a text without words. */
     public String search(String text) {
-        return render("search", search.of(text));
+        return Templates.render(
+                "search",
+                Map.of(
+                        "page",
+                        search.of(text),
+                        "live",
+                        live,
+                        "custom",
+                        custom,
+                        "messageNames",
+                        search.messageNames(),
+                        "versions",
+                        versionsWithPages()));
     }
 
     /** The HTML of a page; empty when there is no such page. */

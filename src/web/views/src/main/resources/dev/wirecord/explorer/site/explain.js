@@ -23,7 +23,7 @@
 
   /** Explains what is in the form, in a new history entry. */
   function submit() {
-    const state = { input: input.value, whole: false };
+    const state = { input: input.value, page: 0 };
     Object.keys(DEFAULTS).forEach((id) => (state[id] = form.elements[id].value));
     visit(state);
   }
@@ -53,9 +53,6 @@
     fold(Boolean(found.html));
     if (found.html) {
       explained.innerHTML = found.html;
-      if (found.more || explained.querySelector(".left-out")) {
-        explained.prepend(showAllButton(found.bytes.length));
-      }
       explained.dispatchEvent(new Event("explained", { bubbles: true }));
       // Browsers sync their history, so private input stays out of the address, as rejected input does.
       if (found.whyPrivate) {
@@ -101,22 +98,11 @@
     return element;
   }
 
-  function showAllButton(size) {
-    const button = document.createElement("button");
-    button.type = "button";
-    button.id = "all";
-    button.textContent = "Show all " + size + " bytes";
-    button.addEventListener("click", () => visit({ ...shown, whole: true }));
-    const place = paragraph("", "");
-    place.append(button);
-    return place;
-  }
-
   /** Puts a state into the URL fragment, which browsers send to no server, and links to it. */
   async function addLink(state) {
     const query = new URLSearchParams(Object.keys(DEFAULTS).filter((id) => state[id] !== DEFAULTS[id]).map((id) => [id, state[id]]));
-    if (state.whole) {
-      query.set("whole", "yes");
+    if (state.page) {
+      query.set("page", state.page);
     }
     const text = new TextEncoder().encode(state.input);
     // The input comes last, so that any truncation makes the link invalid.
@@ -162,7 +148,8 @@
     const text = name === "input"
       ? new TextDecoder().decode(bytes)
       : Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
-    const state = { input: text, whole: query.get("whole") === "yes" };
+    // Saved links may have whole=yes.
+    const state = { input: text, page: query.get("whole") === "yes" ? 1 : Number(query.get("page")) };
     Object.keys(DEFAULTS).forEach((id) => (state[id] = query.get(id) ?? DEFAULTS[id]));
     return state;
   }
@@ -212,7 +199,16 @@
       return;
     }
     input.value = wirecord.textOf(new Uint8Array(content));
+    // Choices in a collapsed form were made for the previous input, and the user cannot see them.
+    const stale = form.closest("details").open ? [] : Object.keys(DEFAULTS).filter((id) => form.elements[id].value !== DEFAULTS[id]);
+    stale.forEach((id) => (form.elements[id].value = DEFAULTS[id]));
     submit();
+    if (stale.length > 0) {
+      const note = paragraph("The choices for the previous input were cleared. To apply them to " + file.name
+        + ", select them again in the form.", "notice");
+      note.setAttribute("role", "status");
+      explained.prepend(note);
+    }
   }
 
   form.closest("details").hidden = false;
@@ -228,10 +224,19 @@
   });
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", (event) => {
-    if (event.dataTransfer.files.length > 0) {
+    const files = Array.from(event.dataTransfer.files);
+    if (files.length > 0) {
       event.preventDefault();
-      read(event.dataTransfer.files[0]);
     }
+    if (files.length === 1) {
+      read(files[0]);
+    } else if (files.length > 1) {
+      refuse("Drop one file at a time. None of these was read: " + files.map((file) => file.name).join(", ") + ".");
+    }
+  });
+  explained.addEventListener("turn", (event) => {
+    visit({ ...shown, page: event.detail });
+    scrollTo(0, 0);
   });
   document.addEventListener("click", followInPage);
   addEventListener("popstate", restore);

@@ -8,6 +8,7 @@
   const form = document.getElementById("filters");
   const left = document.getElementById("left");
   const wrong = document.getElementById("wrong");
+  const unavailable = document.getElementById("unavailable");
   const [api, client, error, words] = ["api", "client", "error", "words"].map((id) => document.getElementById(id));
   // The filters for brokers, topics and groups, whose values are the keys in a row's data-keys.
   const keyed = Array.from(form.querySelectorAll(".keyed"));
@@ -38,7 +39,7 @@
   function hasChosenError(row, errors) {
     switch (error.value) {
       case "": return true;
-      case "any": return errors.length > 0;
+      case "any": return row.classList.contains("is-failure");
       case "none": return row.classList.contains("unanswered");
       case "undecoded": return row.classList.contains("undecoded");
       default: return errors.includes(error.value);
@@ -108,6 +109,7 @@
 
   /** Applies changed filters. A fragment that names a hidden row is dropped, because it would reset them on a reload. */
   function changeFilters() {
+    unavailable.hidden = true;
     filter();
     const row = linkedRow();
     remember(row && row.hidden ? "" : location.hash);
@@ -116,11 +118,19 @@
   /** Makes the filters and the open row match the address. */
   function restore() {
     const query = new URLSearchParams(location.search);
-    for (const control of controls) {
-      control.value = query.get(control.id) || "";
-      if (control.selectedIndex < 0) {
-        control.value = "";
-      }
+    controls.forEach((control) => (control.value = query.get(control.id) || ""));
+    // A filter without options has no control.
+    const unknown = ["api", "client", "broker", "topic", "group", "error"]
+      .filter((name) => query.get(name) && document.getElementById(name)?.value !== query.get(name));
+    controls.filter((control) => unknown.includes(control.id)).forEach((control) => (control.value = ""));
+    const notes = unknown.map((name) => "No request has " + name + "=" + query.get(name) + ", so that filter is not applied.");
+    if (/^#(?:(?:request|response)-)?\d/.test(location.hash) && !linkedRow()) {
+      notes.push("The list has no row for " + location.hash + ".");
+    }
+    unavailable.textContent = notes.join(" ");
+    unavailable.hidden = notes.length === 0;
+    if (notes.length > 0) {
+      unavailable.scrollIntoView({ block: "center" });
     }
     filter();
     go();
@@ -171,22 +181,39 @@
     return element;
   }
 
-  /** Explains a message in an element. A long one is abridged until the user expands it. */
-  function explain(place, bytes, options) {
-    place.innerHTML = wirecord.explain(bytes, options);
+  /** Returns why only the beginning of a message is explained. */
+  function whyCut(stored, captured, size) {
+    const count = (number) => number.toLocaleString("en");
+    return "This message has " + count(size) + " bytes. " + (stored < captured
+      ? "To limit its size, the page stores only the first " + count(stored) + ". To see more, write a page of fewer requests:"
+        + " wirecord explain --site takes filters such as --only, --topic and --client."
+      : "The capture or recording has only the first " + count(stored) + ".");
+  }
+
+  /** Explains a frame in an element, and lets the user turn its pages. A frame that is stored in part comes with its captured size. */
+  function explain(place, frame, options) {
+    const [text, captured] = [].concat(frame);
+    const bytes = bytesOf(text);
     const size = new DataView(bytes.buffer).getInt32(0) + 4;
-    if (bytes.length < size) {
-      place.prepend(paragraph("This message has " + size.toLocaleString("en") + " bytes, and only the first "
-        + bytes.length.toLocaleString("en") + " were captured or stored. The explanation ends there.", "cut"));
-    }
-    if (place.querySelector(".left-out")) {
-      const button = document.createElement("button");
-      button.type = "button";
-      button.textContent = "Show all " + bytes.length.toLocaleString("en") + " bytes";
-      button.addEventListener("click", () => explain(place, bytes, { ...options, whole: true }));
-      place.prepend(button);
-    }
-    place.dispatchEvent(new Event("explained", { bubbles: true }));
+    const wireSize = bytes.length < size ? size : 0;
+    const show = (page) => {
+      place.innerHTML = wirecord.explain(bytes, { ...options, page, wireSize });
+      if (wireSize) {
+        place.prepend(paragraph(whyCut(bytes.length, captured || bytes.length, size), "notice cut"));
+      }
+      place.dispatchEvent(new Event("explained", { bubbles: true }));
+    };
+    place.className = "frame";
+    place.tabIndex = -1;
+    place.addEventListener("turn", (event) => {
+      show(event.detail);
+      // The button that had the focus is gone.
+      place.focus({ preventScroll: true });
+      // The filters and the row stay at the top of the window.
+      place.style.scrollMarginTop = "calc(3.5rem + " + place.closest(".row").firstElementChild.offsetHeight + "px)";
+      place.scrollIntoView();
+    });
+    show(0);
   }
 
   function link(id, text) {
@@ -214,10 +241,10 @@
       lines.textContent = new TextDecoder().decode(bytesOf(records));
       place.append(heading, lines);
     }
-    const add = (bytes, options) => {
+    const add = (frame, options) => {
       const part = document.createElement("div");
       place.append(part);
-      explain(part, bytesOf(bytes), options);
+      explain(part, frame, options);
     };
     add(request, { id: "request-" + row.id, heading: "Request" });
     if (response) {

@@ -11,6 +11,8 @@ import dev.wirecord.explain.Explainer;
 import dev.wirecord.explain.MessageNode;
 import dev.wirecord.explain.NodeKind;
 import dev.wirecord.explain.SmallestMessage;
+import dev.wirecord.explorer.site.paging.Pager;
+import dev.wirecord.explorer.site.paging.Selection;
 import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.oracle.bridge.RecordMessage;
 import dev.wirecord.oracle.draw.RandomValues;
@@ -39,8 +41,7 @@ class MalformedResponseTest {
     void withoutItsRequestTheHintNamesTheOptionOrTheFormField(String response) {
         List<String> advice = explain(response).get(0).advice();
         GivenBytes given = GivenBytes.raw(HexFormat.of().parseHex(response.replace(" ", "")));
-        List<String> notes = FoundMessages.in(
-                        given, MessageChoice.AUTOMATIC, REGISTRY, (registry, size) -> new Explainer(registry), 1)
+        List<String> notes = FoundMessages.in(given, MessageChoice.AUTOMATIC, REGISTRY, Selection.of(Pager.OVERVIEW, 1))
                 .notes();
 
         assertEquals(
