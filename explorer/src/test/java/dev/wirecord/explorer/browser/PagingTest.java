@@ -140,7 +140,7 @@ class PagingTest {
             value = Compression.class,
             names = {"NONE", "GZIP"})
     void aHundredThousandRecordsOpenInPages(Compression compression) throws IOException {
-        byte[] frame = ProduceFrames.of(compression, 1, 100_000, i -> "record " + i + ".".repeat(30));
+        byte[] frame = ProduceFrames.of(compression, 1, 100_000, i -> "record " + i);
         explain(frame);
         assertTrue(browser.text(".title").endsWith(frame.length + " bytes on the wire"));
         assertEquals(List.of(), browser.elements(".failure"));

@@ -107,6 +107,7 @@ class InputPagesTest {
     void everyMessageIsOnAPage() {
         byte[] frames = HexFormat.of().parseHex("0000000e0012000000000007000474657374".repeat(1000));
 
+        assertTrue(pagesOf(frames).whyPrivate().contains("only the first messages were checked"));
         assertEquals(10, pagesOf(frames).page(Pager.OVERVIEW).views().size());
         assertEquals(
                 1000, allViews(frames).stream().map(MessageView::id).distinct().count());

@@ -92,6 +92,7 @@ public record FoundMessages(List<String> notes, boolean isCutShort, String whyPr
             throw new InputException(
                     "This is " + first.name() + ". " + PageAdvice.of(String.join(" ", first.advice())));
         }
-        return new FoundMessages(List.copyOf(notes), sequence.hasNext(), check.objection(found, given));
+        String whyPrivate = sequence.hasNext() ? SecretCheck.UNREAD : check.objection(found, given);
+        return new FoundMessages(List.copyOf(notes), sequence.hasNext(), whyPrivate);
     }
 }

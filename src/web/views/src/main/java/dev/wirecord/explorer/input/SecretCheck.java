@@ -24,6 +24,9 @@ final class SecretCheck {
     private static final String UNIDENTIFIED =
             "There is no link, because some bytes were not identified for certain, and could be a secret.";
 
+    /** The objection to input whose later messages have not been read. */
+    static final String UNREAD = "There is no link, because only the first messages were checked for secrets.";
+
     /** The names of KRaft's metadata records, which store configs and SCRAM credentials. */
     private final Set<String> metadataRecords = new HashSet<>();
 

@@ -14,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ public final class Excerpt {
 
     private final MessageTree tree;
     private final @Nullable TreeWindow window;
-    private final Map<MessageNode, Slice> slices = new IdentityHashMap<>();
+    private final IdentityHashMap<MessageNode, Slice> slices = new IdentityHashMap<>();
     private final SortedSet<Integer> rows = new TreeSet<>();
     private long position;
 
