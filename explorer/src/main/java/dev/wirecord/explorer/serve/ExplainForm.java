@@ -71,8 +71,7 @@ record ExplainForm(String input, MessageChoice choice, int page) {
                 !fields.get("frame").equals("no"));
         // A button sends its page along with the number that is typed into "Go to page".
         String page = fields.get("page").isEmpty() ? fields.get("goto") : fields.get("page");
-        // Saved links may have whole=yes.
-        return new ExplainForm(input, choice, fields.get("whole").equals("yes") ? 1 : Pager.parse(page));
+        return new ExplainForm(input, choice, Pager.parse(page));
     }
 
     /** Returns the address of the page for this form; empty if it would be too long. */

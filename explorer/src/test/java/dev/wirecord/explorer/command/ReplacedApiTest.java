@@ -32,21 +32,21 @@ class ReplacedApiTest {
                 @KafkaStruct public record Target(byte kind, String id, List<Setting> settings) {}
                 @KafkaStruct public record Setting(String setting, byte operation, String text) {}
 
-                @KafkaMessage(apiKey = 3, type = MessageType.RESPONSE, versions = "0")
+                @KafkaMessage(apiKey = 3, type = MessageType.RESPONSE, versions = "0", flexible = "none")
                 @SuppressWarnings("wirecord")
                 public record MetadataResponse(List<Node> nodes, int topicCount) {}
                 @KafkaStruct public record Node(int id, String hostName, int portNumber) {}
 
-                @KafkaMessage(apiKey = 4, type = MessageType.REQUEST, versions = "0")
+                @KafkaMessage(apiKey = 4, type = MessageType.REQUEST, versions = "0", flexible = "none")
                 public record LeaderAndIsrRequest(int revived) {}
-                @KafkaMessage(apiKey = 12, type = MessageType.REQUEST, versions = "0")
+                @KafkaMessage(apiKey = 12, type = MessageType.REQUEST, versions = "0", flexible = "none")
                 public record PulseRequest(int node) {}
-                @KafkaMessage(apiKey = 18, type = MessageType.REQUEST, versions = "0")
+                @KafkaMessage(apiKey = 18, type = MessageType.REQUEST, versions = "0", flexible = "none")
                 public record ApiVersionsRequest() {}
 
-                @KafkaMessage(apiKey = 2000, type = MessageType.REQUEST, versions = "0")
+                @KafkaMessage(apiKey = 2000, type = MessageType.REQUEST, versions = "0", flexible = "none")
                 public record PingRequest(int number) {}
-                @KafkaMessage(apiKey = 2000, type = MessageType.RESPONSE, versions = "0")
+                @KafkaMessage(apiKey = 2000, type = MessageType.RESPONSE, versions = "0", flexible = "none")
                 public record PingResponse(int number) {}
             }
             """;
@@ -204,10 +204,10 @@ class ReplacedApiTest {
                 package %s;
                 import dev.wirecord.annotation.*;
                 public class Apis {
-                    @KafkaMessage(apiKey = 18, type = MessageType.REQUEST, versions = "0")
+                    @KafkaMessage(apiKey = 18, type = MessageType.REQUEST, versions = "0", flexible = "none")
                     public record ApiVersionsRequest() {}
                     // Gives the provider another default name.
-                    @KafkaEvent public record Added(int id) {}
+                    @KafkaEvent(byName = false) public record Added(int id) {}
                 }
                 """.formatted(packageName));
 

@@ -22,12 +22,12 @@ class SameNameTest {
             package demo;
             import dev.wirecord.annotation.*;
             public class Apis {
-                @KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0")
+                @KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0", flexible = "none")
                 public record HeartbeatRequest(int node) {}
 
-                @KafkaMessage(apiKey = 1003, type = MessageType.REQUEST, versions = "0")
+                @KafkaMessage(apiKey = 1003, type = MessageType.REQUEST, versions = "0", flexible = "none")
                 public record MetadataRequest(int shelf) {}
-                @KafkaMessage(apiKey = 1003, type = MessageType.RESPONSE, versions = "0")
+                @KafkaMessage(apiKey = 1003, type = MessageType.RESPONSE, versions = "0", flexible = "none")
                 public record MetadataResponse(int books) {}
 
                 @KafkaMessage(type = MessageType.DATA, versions = "0")

@@ -65,10 +65,10 @@ class StoredPrefixTest {
 
         assertEquals(
                 "billing",
-                decode("OffsetCommitKey", 0, key, "an int16 type id prefix, 1")
+                decode("OffsetCommitKey", 0, key, "an int16 record type number prefix, 1")
                         .get("group")
                         .asText());
-        // This key has the same fields, but another type id.
+        // This key has the same fields, but another record type number.
         run("decode", "LegacyOffsetCommitKey", 0, key).expect(1);
     }
 
@@ -83,7 +83,7 @@ class StoredPrefixTest {
                 "ProducerIdsRecord",
                 0,
                 bytes.array(),
-                "a metadata record prefix: frame version 1, type id 15, version 0");
+                "a metadata record prefix: frame version 1, record type number 15, version 0");
 
         assertEquals(5000, json.get("nextProducerId").asInt());
         assertContains(
@@ -96,8 +96,8 @@ class StoredPrefixTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             OffsetCommitValue            | int16 version
-            OffsetCommitKey              | int16 type id
-            TopicRecord                  | frame version, type id and version, as unsigned varints
+            OffsetCommitKey              | int16 record type number
+            TopicRecord                  | frame version, record type number and version, as unsigned varints
             ConsumerProtocolSubscription | int16 version
             """)
     void aPageNamesThePrefixThatItOmits(String message, String prefix) {

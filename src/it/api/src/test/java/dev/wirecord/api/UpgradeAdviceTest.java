@@ -55,10 +55,17 @@ class UpgradeAdviceTest {
         String schemas = "-Awirecord.schemas=" + root.resolve("schemas").toAbsolutePath();
         String[] locked = {schemas, "-Awirecord.lock=" + lock, "-Awirecord.lock.mode=compare", "-proc:only"};
         Path original = directory.resolve("original");
-        // These are steps of the last release: with "none" no error asks for the type id, and a copy needs TaggedFields.
+        // These are steps of the last release: with "none" no error asks for the type id, and a copy needs
+        // TaggedFields.
         String typeId = "byName = true, typeId = " + release.equals("typeids");
         for (Path file : Compilation.copy(root.resolve("src/org/example").resolve(program), original)) {
-            Files.writeString(file, Files.readString(file).replace("byName = true", typeId).replace("LocalDate moved) {}", "LocalDate moved, dev.wirecord.type.TaggedFields unknown) {}"));
+            Files.writeString(
+                    file,
+                    Files.readString(file)
+                            .replace("byName = true", typeId)
+                            .replace(
+                                    "LocalDate moved) {}",
+                                    "LocalDate moved, dev.wirecord.type.TaggedFields unknown) {}"));
         }
 
         Map<String, String> codecs = codecs(upgrade(original, locked), locked);

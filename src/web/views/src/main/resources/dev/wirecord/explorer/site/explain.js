@@ -148,8 +148,7 @@
     const text = name === "input"
       ? new TextDecoder().decode(bytes)
       : Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
-    // Saved links may have whole=yes.
-    const state = { input: text, page: query.get("whole") === "yes" ? 1 : Number(query.get("page")) };
+    const state = { input: text, page: Number(query.get("page")) };
     Object.keys(DEFAULTS).forEach((id) => (state[id] = query.get(id) ?? DEFAULTS[id]));
     return state;
   }

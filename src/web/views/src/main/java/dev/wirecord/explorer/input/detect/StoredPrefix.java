@@ -22,8 +22,8 @@ public record StoredPrefix(int size, int version, String description) {
         return switch (schema.type()) {
             case REQUEST, RESPONSE, HEADER -> Optional.empty();
             case DATA, COORDINATOR_VALUE -> isUnprefixed(schema) ? Optional.empty() : Optional.of("int16 version");
-            case COORDINATOR_KEY -> Optional.of("int16 type id");
-            case METADATA -> Optional.of("frame version, type id and version, as unsigned varints");
+            case COORDINATOR_KEY -> Optional.of("int16 record type number");
+            case METADATA -> Optional.of("frame version, record type number and version, as unsigned varints");
         };
     }
 
@@ -63,7 +63,7 @@ public record StoredPrefix(int size, int version, String description) {
 
     private static Optional<StoredPrefix> readTypeId(ByteReader in, int typeId, int version) {
         return in.readInt16() == typeId
-                ? Optional.of(new StoredPrefix(in.offset(), version, "an int16 type id prefix, " + typeId))
+                ? Optional.of(new StoredPrefix(in.offset(), version, "an int16 record type number prefix, " + typeId))
                 : Optional.empty();
     }
 
@@ -72,8 +72,8 @@ public record StoredPrefix(int size, int version, String description) {
             return Optional.empty();
         }
         int version = in.readUnsignedVarint();
-        String description = "a metadata record prefix: frame version " + METADATA_FRAME_VERSION + ", type id " + typeId
-                + ", version " + version;
+        String description = "a metadata record prefix: frame version " + METADATA_FRAME_VERSION
+                + ", record type number " + typeId + ", version " + version;
         return Optional.of(new StoredPrefix(in.offset(), version, description));
     }
 }
