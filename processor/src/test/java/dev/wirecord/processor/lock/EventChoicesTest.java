@@ -113,6 +113,55 @@ class EventChoicesTest extends AdviceFixture {
     }
 
     @Test
+    void aHiddenComponentOfAReleasedResponseKeepsItsBytesOrIsNoLongerSent() throws Exception {
+        String response = "@KafkaMessage(apiKey = 1100, name = \"OrderResponse\")"
+                + " public record Order(String id, %s int qty) { %s }";
+        MessageCodec<Object> old = build(clean(), response.formatted("String hash,", ""));
+        String hidden = "@JsonIgnore String hash,";
+
+        List<String> edits = Page.code(error("HiddenField", clean(), response.formatted(hidden, "")));
+
+        MessageCodec<Object> kept = build(clean(), response.formatted(edits.get(0) + " " + hidden, ""));
+        assertEquals(create(old, "7", "SECRET", 3), pass(create(kept, "7", "SECRET", 3), kept, old));
+        MessageCodec<Object> retired = build(clean(), response.formatted("", edits.get(1)));
+        assertEquals(create(old, "7", "", 3), pass(create(retired, "7", 3), retired, old));
+    }
+
+    @Test
+    void aNewResponseIsFirstAdvisedToOmitAHiddenComponentButARequestMayHaveOne() throws Exception {
+        String message = "@KafkaMessage(apiKey = 1100, name = \"Order%s\") public record Order(User user) {"
+                + " record User(@JsonIgnore String password) {} }";
+
+        String error = error("HiddenField", clean(), message.formatted("Response"));
+
+        assertTrue(error.contains("If it must not be sent, remove it from the record"), error);
+        build(clean(), message.formatted("Request"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@JsonGetter(\"card\")", "@JsonProperty(\"card\")"})
+    void textThatAnotherMethodSuppliesIsStoredOnlyIfConfirmed(String annotation) throws Exception {
+        String event = "@KafkaEvent(byName = true) public record Order(%s String card) { " + annotation
+                + " public String masked() { return \"*\"; } }";
+
+        String error = error("MaskedText", clean(), event.formatted(""));
+
+        assertTrue(error.contains("Jackson writes it with masked()"), error);
+        build(clean(), event.formatted(Page.code(error).getLast()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "String card) { @JsonProperty(\"card\") public String card() { return card; } }",
+                "String card) { @JsonProperty(\"lastDigits\") public String digits() { return card; } }",
+                "long card) { @JsonGetter(\"card\") public String text() { return \"\" + card; } }"
+            })
+    void aMethodThatCannotMaskAStoredTextIsAccepted(String rest) throws Exception {
+        build(clean(), "@KafkaEvent(byName = true) public record Order(" + rest);
+    }
+
+    @Test
     void oneLockedEventDecidesTheAdviceForASharedRecord() throws Exception {
         String events =
                 "@KafkaEvent(byName = true) public record Order(User user) {} record User(%s String password) {}";
