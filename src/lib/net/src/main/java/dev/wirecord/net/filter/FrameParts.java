@@ -1,13 +1,22 @@
 package dev.wirecord.net.filter;
 
+import dev.wirecord.codec.CodecRegistry;
+import dev.wirecord.entity.Entity;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A frame as one or more buffers: a changed frame keeps its records where they are. Thread-safe. */
 final class FrameParts {
 
+    /** More entities are not kept, because they take far more memory than the frame, which is all that transports count. */
+    private static final int MAX_KEPT_ENTITIES = 1000;
+
+    private record Listing(CodecRegistry schemas, List<Entity> entities) {}
+
     private final ByteBuffer[] parts;
     private volatile @Nullable ByteBuffer joined;
+    private volatile @Nullable Listing listing;
 
     /** Takes buffers whose positions nothing else changes. */
     FrameParts(ByteBuffer... parts) {
@@ -56,6 +65,21 @@ final class FrameParts {
             joined = copy;
         }
         return copy.duplicate();
+    }
+
+    /** Returns the entities that an earlier filter has listed with the same schemas, or null. */
+    @SuppressWarnings("ReferenceEquality") // a chain has one instance of each registry
+    @Nullable List<Entity> knownEntities(CodecRegistry schemas) {
+        Listing known = listing;
+        return known != null && known.schemas() == schemas ? known.entities() : null;
+    }
+
+    /** Keeps the frame's entities for the other filters, and returns them. */
+    List<Entity> keepEntities(CodecRegistry schemas, List<Entity> entities) {
+        if (entities.size() <= MAX_KEPT_ENTITIES) {
+            listing = new Listing(schemas, entities);
+        }
+        return entities;
     }
 
     /** Returns the frame in a new array. */

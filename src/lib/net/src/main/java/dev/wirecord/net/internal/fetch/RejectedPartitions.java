@@ -18,9 +18,8 @@ public final class RejectedPartitions {
     private @Nullable SessionOwner owner;
 
     /** Notes the partitions of the rejected topics of a request, which has been through {@link #moveInto}. */
-    public synchronized void set(ShareFetchRequest request, Predicate<UUID> isRejected) {
+    public synchronized void add(ShareFetchRequest request, Predicate<UUID> isRejected) {
         owner = SessionOwner.of(request);
-        partitions = new ShareFetchAdditions();
         int count = 0;
         for (ShareFetchRequest.FetchTopic topic : request.topics()) {
             if (isRejected.test(topic.topicId())) {
