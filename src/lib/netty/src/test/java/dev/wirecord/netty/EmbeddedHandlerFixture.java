@@ -63,6 +63,7 @@ abstract class EmbeddedHandlerFixture {
     @AfterEach
     void close() {
         gate.complete(null);
-        assertFalse(channel.finish(), "frames that the test did not expect");
+        // Releases them, or a failed assertion would also be reported as a leak.
+        assertFalse(channel.finishAndReleaseAll(), "frames that the test did not expect");
     }
 }

@@ -112,8 +112,8 @@ final class SaslTermination implements Filter {
     }
 
     private Response advertise(Request request, Response response) {
-        ApiVersionsResponse offer = (ApiVersionsResponse)
-                response.with(request.with(Codecs.CATALOG)).body();
+        ApiVersionsResponse offer =
+                (ApiVersionsResponse) response.with(request.withCatalog()).body();
         if (offer.errorCode() != KafkaError.NONE.code()) {
             return response;
         }
@@ -133,7 +133,7 @@ final class SaslTermination implements Filter {
     private Response authenticate(Step step) {
         Request request = step.request;
         try {
-            Object body = request.with(Codecs.CATALOG).body();
+            Object body = request.withCatalog().body();
             if (step.isToken) {
                 return authenticator
                         .rawToken(step, ((SaslAuthenticateRequest) body).authBytes())
@@ -148,7 +148,7 @@ final class SaslTermination implements Filter {
     }
 
     private static Response respond(Request request, Object catalogRecord) {
-        return request.with(Codecs.CATALOG).respond(catalogRecord).with(request);
+        return request.withCatalog().respond(catalogRecord).with(request);
     }
 
     private Response reject(Step step, @Nullable String reason) {

@@ -42,7 +42,7 @@ final class ShareFetchQuarantine {
      * their results. No filter has seen the result, so it has only error codes and the ids of the session's partitions.
      */
     synchronized Response fail(Request request, Response failed, @Nullable BatchFault fault) {
-        Request plain = request.with(Codecs.CATALOG);
+        Request plain = request.withCatalog();
         ShareFetchResponse body = (ShareFetchResponse) failed.with(plain).body();
         List<Culprit> matches = fault == null
                 ? List.of()
@@ -91,7 +91,7 @@ final class ShareFetchQuarantine {
 
     /** Returns the broker's response as the filters get it, with an error instead of the batches that they cannot read. */
     synchronized Response apply(Request request, Response response) {
-        Request plain = request.with(Codecs.CATALOG);
+        Request plain = request.withCatalog();
         ResponseFrame<?> frame = response.with(plain).decode();
         ShareFetchResponse body = (ShareFetchResponse) frame.body();
         ShareFetchResponse changed = ShareFetchResponseBuilder.from(body)

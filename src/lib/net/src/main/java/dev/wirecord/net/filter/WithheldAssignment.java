@@ -28,7 +28,7 @@ final class WithheldAssignment {
 
     /** Notes a response before topics are dropped from it. */
     synchronized void set(Request request, Response response) {
-        Request plain = request.with(Codecs.CATALOG);
+        Request plain = request.withCatalog();
         withheld = new Withheld(memberOf(plain), response.with(plain).body());
     }
 
@@ -38,7 +38,7 @@ final class WithheldAssignment {
         if (earlier == null || !response.hasBody()) {
             return response;
         }
-        Request plain = request.with(Codecs.CATALOG);
+        Request plain = request.withCatalog();
         if (!earlier.member().equals(memberOf(plain))) {
             return response;
         }
