@@ -37,7 +37,8 @@ public interface EntityMapper {
 
     /**
      * Returns the new text of a regex, an ACL filter, or a wildcard or prefixed ACL, or null to drop it. For a filter
-     * without a name, the empty string leaves it without one.
+     * without a name, the empty string leaves it without one. An ElectLeaders request without topics is a pattern
+     * without a name, which passes only with the empty string.
      *
      * @throws UnsupportedEntityException by default, because a pattern can match the entities of other tenants
      */

@@ -1,11 +1,14 @@
 package dev.wirecord.entity;
 
+import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.plan.EntityField.Role;
 import dev.wirecord.plan.FieldPlan;
 import dev.wirecord.plan.FieldWalk;
 import dev.wirecord.plan.FrameCursor;
 import dev.wirecord.plan.MessagePlan;
+import dev.wirecord.plan.StructPlan;
 import dev.wirecord.schema.EntityType;
+import dev.wirecord.schema.MessageType;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,7 @@ final class EntityWalk extends FieldWalk<EntitySite> {
 
     private static final String DEAD_LETTER_QUEUE_CONFIG = "errors.deadletterqueue.topic.name";
     private static final String ACL_WILDCARD = "*";
+    private static final Entity ALL_TOPICS = new Entity(EntityType.TOPIC_NAME, null, null, PatternType.ANY);
 
     private final MessagePlan plan;
     private final EntityHandler handler;
@@ -35,9 +39,43 @@ final class EntityWalk extends FieldWalk<EntitySite> {
     }
 
     void run() {
+        FieldPlan allTopics = findElectionOfAll();
         if (!walkAll(plan, EntitySite.SELECTOR)) {
             throw locate(new UnsupportedEntityException("cannot drop an entity that is not in a list"), droppedPath);
         }
+        // After the walk, so that a denial lies outside the list, and fails the whole request.
+        if (allTopics != null) {
+            visitAllTopics(allTopics);
+        }
+    }
+
+    private void visitAllTopics(FieldPlan list) {
+        try {
+            if (!"".equals(handler.onPattern(ALL_TOPICS))) {
+                throw new UnsupportedEntityException("an election of all topics cannot be limited to a pattern");
+            }
+        } catch (UnsupportedEntityException e) {
+            throw locate(e, list.path());
+        }
+    }
+
+    /** Returns the list of topics of an ElectLeaders request if it is null. Other null lists only select what is listed. */
+    private @Nullable FieldPlan findElectionOfAll() {
+        if (plan.schema().apiKey() != ApiKeys.ELECT_LEADERS || plan.schema().type() != MessageType.REQUEST) {
+            return null;
+        }
+        for (FieldPlan field : plan.body().fields()) {
+            StructPlan element = field.struct();
+            if (field.isArray() && element != null && hasTopicName(element)) {
+                FrameCursor list = plan.body().find(in, in.position(), field);
+                return list != null && field.readCount(list) < 0 ? field : null;
+            }
+        }
+        return null;
+    }
+
+    private static boolean hasTopicName(StructPlan struct) {
+        return struct.schema().fields().stream().anyMatch(field -> field.entityType() == EntityType.TOPIC_NAME);
     }
 
     private UnsupportedEntityException locate(UnsupportedEntityException error, String path) {

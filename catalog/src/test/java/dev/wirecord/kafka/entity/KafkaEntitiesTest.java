@@ -36,6 +36,7 @@ import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeTopicPartitionsResponseData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.EnvelopeRequestData;
 import org.apache.kafka.common.message.EnvelopeResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -146,6 +147,39 @@ class KafkaEntitiesTest {
                 request(heartbeat.setSubscribedTopicRegex(".*"), 1),
                 PREFIX);
         assertEquals("GROUP_ID \"g\"", listed(request(heartbeat.setSubscribedTopicRegex(""), 1)));
+    }
+
+    @Test
+    void anElectionWithoutTopicsIsAPattern() {
+        for (int version = 0; version <= 2; version++) {
+            ByteBuffer all = request(new ElectLeadersRequestData().setTopicPartitions(null), version);
+            String field = "ElectLeadersRequest v" + version + ", topicPartitions: ";
+
+            assertEquals("TOPIC_NAME ANY pattern", listed(all));
+            assertUnsupported(
+                    field + "patterns are rejected unless EntityMapper.mapPattern is overridden, but found TOPIC_NAME"
+                            + " ANY pattern",
+                    all,
+                    PREFIX);
+            assertUnsupported(
+                    field + "an election of all topics cannot be limited to a pattern", all, patternsTo("acme."));
+            assertEquals(all, ENTITIES.rename(all, patternsTo(""))[0]);
+            assertEquals("", listed(request(new ElectLeadersRequestData(), version)));
+        }
+    }
+
+    private static EntityMapper patternsTo(String text) {
+        return new EntityMapper() {
+            @Override
+            public String map(EntityType type, String name) {
+                return name;
+            }
+
+            @Override
+            public String mapPattern(Entity pattern) {
+                return text;
+            }
+        };
     }
 
     @Test
