@@ -2,6 +2,7 @@ package dev.wirecord.jmh;
 
 import dev.wirecord.jmh.service.GrpcQuotes;
 import dev.wirecord.jmh.service.QuoteService;
+import dev.wirecord.jmh.service.Route;
 import dev.wirecord.jmh.service.WirecordQuotes;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +44,7 @@ public class ServiceCalls {
 
         @Setup
         public void setUp() throws IOException {
-            ours = new WirecordQuotes(delayMs());
+            ours = new WirecordQuotes(delayMs(), Route.DIRECT);
             grpc = new GrpcQuotes(delayMs());
         }
 
