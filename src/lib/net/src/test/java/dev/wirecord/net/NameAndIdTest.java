@@ -273,6 +273,16 @@ class NameAndIdTest extends GatewayFixture {
     }
 
     @Test
+    void aMetadataFilterDecidesTheNameOfAnIdAlsoInAVersionWithoutIds() throws Exception {
+        Filter alias = rebuilding(MetadataRequest.class, topic -> topic, _ -> new TopicPair("alias", orders.id()));
+        KafkaConnection client = connect(gateway(alias).release("2.7"));
+
+        assertEquals(
+                "alias",
+                send(client, TopicRequests.metadata("orders")).topics().get(0).name());
+    }
+
+    @Test
     void theHandlersOfAServerGetIdsAndItsTypedFiltersNames() throws Exception {
         TopicPair own = new TopicPair("virtual", new UUID(7, 7));
         List<String> names = new CopyOnWriteArrayList<>();
@@ -317,6 +327,19 @@ class NameAndIdTest extends GatewayFixture {
                         .getMessage());
         assertFalse(chain.withRegistry(RecordVariant.UNMARKED.registry(ApiKeys.PRODUCE, Versions.range(3, 12)))
                 .isCustom(ApiKeys.PRODUCE));
+    }
+
+    @Test
+    void aTypedFilterCanHaveOwnRecordsForAnApiThatKafkaHasRetired() {
+        int leaderAndIsr = 4;
+        CodecRegistry registry = CodecRegistry.load()
+                .with(
+                        OwnCodec.of(RecordVariant.UnmarkedRequest.class, "LeaderAndIsrRequest", leaderAndIsr, "0"),
+                        OwnCodec.of(RecordVariant.UnmarkedResponse.class, "LeaderAndIsrResponse", leaderAndIsr, "0"));
+        FilterChain chain = FilterChain.of(Filter.of(
+                RecordVariant.UnmarkedRequest.class, Object.class, (request, context, next) -> next.apply(request)));
+
+        assertFalse(chain.withRegistry(registry).isCustom(leaderAndIsr));
     }
 
     @Test
