@@ -9,11 +9,11 @@ import static dev.wirecord.net.TopicFilters.BY_NAME;
 import static dev.wirecord.net.TopicFilters.failingLookups;
 import static dev.wirecord.net.TopicFilters.rebuilding;
 import static dev.wirecord.net.TopicRequests.committed;
-import static dev.wirecord.net.TopicRequests.create;
+import static dev.wirecord.net.TopicRequests.createTopic;
 import static dev.wirecord.net.TopicRequests.fetch;
 import static dev.wirecord.net.TopicRequests.produce;
 import static dev.wirecord.net.TopicRequests.send;
-import static dev.wirecord.net.TopicRequests.values;
+import static dev.wirecord.net.TopicRequests.storedValues;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -71,8 +71,8 @@ class FailedLookupTest extends GatewayFixture {
 
     private static final String MEMBER = "AAAAAAAAAAcAAAAAAAAABw";
 
-    private final TopicPair orders = create(kafka, "orders");
-    private final TopicPair review = create(kafka, "review");
+    private final TopicPair orders = createTopic(kafka, "orders");
+    private final TopicPair review = createTopic(kafka, "review");
     private final AtomicBoolean isDown = new AtomicBoolean();
 
     FailedLookupTest() throws Exception {}
@@ -95,7 +95,7 @@ class FailedLookupTest extends GatewayFixture {
 
         isDown.set(false);
         assertEquals(List.of(NONE), produce(client, "coffee", review));
-        assertEquals(List.of("milk", "coffee"), values(kafka, "review"));
+        assertEquals(List.of("milk", "coffee"), storedValues(kafka, "review"));
     }
 
     /** A consumer resets its offset after an error for a topic, and retries after a closed connection. */

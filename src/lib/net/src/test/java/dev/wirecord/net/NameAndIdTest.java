@@ -11,12 +11,12 @@ import static dev.wirecord.net.TopicFilters.rebuild;
 import static dev.wirecord.net.TopicFilters.rebuilding;
 import static dev.wirecord.net.TopicRequests.commit;
 import static dev.wirecord.net.TopicRequests.committed;
-import static dev.wirecord.net.TopicRequests.create;
+import static dev.wirecord.net.TopicRequests.createTopic;
 import static dev.wirecord.net.TopicRequests.delete;
 import static dev.wirecord.net.TopicRequests.produce;
 import static dev.wirecord.net.TopicRequests.recreate;
 import static dev.wirecord.net.TopicRequests.send;
-import static dev.wirecord.net.TopicRequests.values;
+import static dev.wirecord.net.TopicRequests.storedValues;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -39,6 +39,7 @@ import dev.wirecord.net.filter.Filter;
 import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.schema.Versions;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
@@ -53,8 +54,8 @@ class NameAndIdTest extends GatewayFixture {
     private static final Filter PASSING =
             Filter.of(ProduceRequest.class, (request, context, next) -> next.apply(request));
 
-    private final TopicPair orders = create(kafka, "orders");
-    private final TopicPair review = create(kafka, "review");
+    private final TopicPair orders = createTopic(kafka, "orders");
+    private final TopicPair review = createTopic(kafka, "review");
 
     NameAndIdTest() throws Exception {}
 
@@ -72,8 +73,8 @@ class NameAndIdTest extends GatewayFixture {
             assertEquals(0, response.partitionResponses().get(0).errorCode());
             assertTrue(response.name().equals("orders") || response.topicId().equals(orders.id()), response::toString);
         }
-        assertEquals(List.of("tea", "tea"), values(kafka, "review"));
-        assertEquals(List.of(), values(kafka, "orders"));
+        assertEquals(List.of("tea", "tea"), storedValues(kafka, "review"));
+        assertEquals(List.of(), storedValues(kafka, "orders"));
     }
 
     @ParameterizedTest
@@ -98,8 +99,8 @@ class NameAndIdTest extends GatewayFixture {
                     log.containing("a filter has combined the name orders with the id of topic review")
                             .size());
         }
-        assertEquals(List.of(), values(kafka, "orders"));
-        assertEquals(List.of(), values(kafka, "review"));
+        assertEquals(List.of(), storedValues(kafka, "orders"));
+        assertEquals(List.of(), storedValues(kafka, "review"));
     }
 
     private static Filter withBody(UnaryOperator<TopicPair> change) {
@@ -118,7 +119,7 @@ class NameAndIdTest extends GatewayFixture {
                             .size());
         }
         assertEquals(List.of(NONE), produce(connect(withBody(_ -> review)), "tea", orders));
-        assertEquals(List.of("tea"), values(kafka, "review"));
+        assertEquals(List.of("tea"), storedValues(kafka, "review"));
     }
 
     @Test
@@ -150,7 +151,7 @@ class NameAndIdTest extends GatewayFixture {
 
         assertEquals(List.of(UNKNOWN_TOPIC_ID), produce(typed, "milk", stale));
         assertEquals(List.of(UNKNOWN_TOPIC_ID), produce(served, "milk", stale));
-        assertEquals(List.of(), values(kafka, "orders"));
+        assertEquals(List.of(), storedValues(kafka, "orders"));
     }
 
     @Test
@@ -158,7 +159,7 @@ class NameAndIdTest extends GatewayFixture {
         KafkaConnection client = connect(rebuilding(DeleteTopicsRequest.class, BY_NAME));
         var deleted = send(client, delete(orders)).responses().get(0);
         assertEquals(List.of(orders.id(), (short) 0), List.of(deleted.topicId(), deleted.errorCode()));
-        create(kafka, "orders");
+        createTopic(kafka, "orders");
 
         assertEquals(
                 UNKNOWN_TOPIC_ID.code(),
@@ -181,8 +182,8 @@ class NameAndIdTest extends GatewayFixture {
         recreate(kafka, "review");
         produce(client, "milk", orders);
 
-        assertEquals(List.of("tea", "milk"), values(kafka, "orders"));
-        assertEquals(List.of("milk"), values(kafka, "review"));
+        assertEquals(List.of("tea", "milk"), storedValues(kafka, "orders"));
+        assertEquals(List.of("milk"), storedValues(kafka, "review"));
         assertEquals(List.of("review", "review"), names);
     }
 
@@ -193,14 +194,14 @@ class NameAndIdTest extends GatewayFixture {
         assertEquals(List.of(REQUEST_TIMED_OUT), produce(client, "tea", orders));
         assertFalse(kafka.topic("later").exists());
 
-        create(kafka, "later");
+        createTopic(kafka, "later");
         assertEquals(List.of(NONE), produce(client, "tea", orders));
-        assertEquals(List.of("tea"), values(kafka, "later"));
+        assertEquals(List.of("tea"), storedValues(kafka, "later"));
     }
 
     @Test
     void aRenameOfOnlyProduceFailsTheTopicsThatItChanges() throws Exception {
-        TopicPair frozen = create(kafka, "frozen");
+        TopicPair frozen = createTopic(kafka, "frozen");
         Filter rename = (request, context, next) -> next.send(
                 request.apiKey() != ApiKeys.PRODUCE
                         ? request
@@ -218,24 +219,24 @@ class NameAndIdTest extends GatewayFixture {
                     log.containing("rename maps the topic orders to review, but the message has only its id")
                             .size());
         }
-        assertEquals(List.of(), values(kafka, "orders"));
-        assertEquals(List.of(), values(kafka, "frozen"));
+        assertEquals(List.of(), storedValues(kafka, "orders"));
+        assertEquals(List.of(), storedValues(kafka, "frozen"));
     }
 
     @Test
     void aRenameThatChangesMakesTheOldIdUnknown() throws Exception {
-        TopicPair first = create(kafka, "v1.jobs");
-        TopicPair second = create(kafka, "v2.jobs");
+        TopicPair first = createTopic(kafka, "v1.jobs");
+        TopicPair second = createTopic(kafka, "v2.jobs");
         AtomicReference<Filter> current = new AtomicReference<>(TopicFilters.prefix("v1."));
-        KafkaConnection client =
-                connect((request, context, next) -> current.get().filter(request, context, next));
+        KafkaConnection client = connect((request, context, next) ->
+                Objects.requireNonNull(current.get()).filter(request, context, next));
         assertEquals(List.of(NONE), produce(client, "tea", first));
 
         current.set(TopicFilters.prefix("v2."));
 
         assertEquals(List.of(UNKNOWN_TOPIC_ID), produce(client, "milk", first));
         assertEquals(List.of(NONE), produce(client, "milk", second));
-        assertEquals(List.of("tea"), values(kafka, "v1.jobs"));
+        assertEquals(List.of("tea"), storedValues(kafka, "v1.jobs"));
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.wirecord.net;
 
-import static dev.wirecord.net.TopicRequests.values;
+import static dev.wirecord.net.TopicRequests.storedValues;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -94,7 +94,7 @@ class RandomChainsTest {
                 producer.send(new ProducerRecord<>("orders", value)).get(1, MINUTES);
             }
         }
-        assertEquals(sent, values(kafka, chain.atBroker(target)));
+        assertEquals(sent, storedValues(kafka, chain.atBroker(target)));
 
         Map<String, Object> config = new HashMap<>(Map.of(
                 "bootstrap.servers",
@@ -175,7 +175,7 @@ class RandomChainsTest {
                     default -> produce(RandomChain.TOPICS.get(random.nextInt(2)), "value " + step);
                 }
                 for (String topic : RandomChain.TOPICS.subList(0, 3)) {
-                    assertEquals(acknowledged.get(topic), values(kafka, chain.atBroker(topic)), topic);
+                    assertEquals(acknowledged.get(topic), storedValues(kafka, chain.atBroker(topic)), topic);
                 }
             }
         }

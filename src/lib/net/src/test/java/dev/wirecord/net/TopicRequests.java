@@ -45,7 +45,7 @@ final class TopicRequests {
         return new TopicPair(name, send(client, metadata(name)).topics().get(0).topicId());
     }
 
-    static TopicPair create(MockBroker kafka, String name) throws Exception {
+    static TopicPair createTopic(MockBroker kafka, String name) throws Exception {
         kafka.topic(name).create(1);
         try (KafkaConnection direct = KafkaConnection.open(kafka.address())) {
             return describe(direct, name);
@@ -56,10 +56,10 @@ final class TopicRequests {
         try (KafkaConnection direct = KafkaConnection.open(kafka.address())) {
             send(direct, delete(TopicFilters.named(name)));
         }
-        return create(kafka, name);
+        return createTopic(kafka, name);
     }
 
-    static List<String> values(MockBroker kafka, String topic) {
+    static List<String> storedValues(MockBroker kafka, String topic) {
         return kafka.topic(topic).records().stream().map(MockRecord::value).toList();
     }
 
