@@ -10,7 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A request in a package that NullAway checks although it is not {@code @NullMarked}. */
-@KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0-1", flexible = "0+", adapters = ExactDuration.class)
+@KafkaMessage(
+        apiKey = 1002,
+        type = MessageType.REQUEST,
+        versions = "0-1",
+        flexible = "0+",
+        adapters = ExactDuration.class)
 public record PlaceOrderRequest(
         String item,
         Map<String, Integer> options,
