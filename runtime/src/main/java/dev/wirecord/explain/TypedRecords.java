@@ -9,6 +9,7 @@ import dev.wirecord.schema.MessageSchema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ record TypedRecords(RecordContents declared, Function<String, Optional<MessageSc
         for (RecordHeader header : record.headers()) {
             last = header.key().equals(TypeHeaders.KEY) ? header.value() : last;
         }
-        return withHeader(last);
+        return withHeader(last, record.value());
     }
 
     @Override
@@ -57,9 +58,10 @@ record TypedRecords(RecordContents declared, Function<String, Optional<MessageSc
         // The walk cannot wait for the headers, because they follow the value.
         ByteReader in = fromKey.copy();
         ByteBuffer last = null;
+        ByteBuffer stored;
         try {
             readBytes(in);
-            readBytes(in);
+            stored = readBytes(in);
             for (int count = in.readVarint(); count > 0; count--) {
                 ByteBuffer key = readBytes(in);
                 ByteBuffer value = readBytes(in);
@@ -71,22 +73,26 @@ record TypedRecords(RecordContents declared, Function<String, Optional<MessageSc
             // The walk reports it when it gets there.
             return declared;
         }
-        return withHeader(last);
+        return withHeader(last, stored);
     }
 
-    private RecordContents withHeader(@Nullable ByteBuffer header) {
+    private RecordContents withHeader(@Nullable ByteBuffer header, @Nullable ByteBuffer value) {
         if (header == null) {
             return declared;
         }
         String name = TypeHeaders.name(null, copy(header));
+        OptionalInt id = TypeHeaders.idOf(value == null ? null : copy(value));
         MessageSchema schema = valueSchema();
+        if (schema == null && TypeHeaders.isCopied(name, id)) {
+            return declared;
+        }
         return schema == null
                 ? new CustomRecords(keySchema(), schemas.apply(name).orElse(null), declared, "")
                 : new CustomRecords(
                         keySchema(),
                         schema,
                         declared,
-                        TypeHeaders.mismatch(schema, name).orElse(""));
+                        TypeHeaders.mismatch(schema, name, id).orElse(""));
     }
 
     /** Adds a contradiction between a value's header and its declared schema as an empty part, unless it is empty. */

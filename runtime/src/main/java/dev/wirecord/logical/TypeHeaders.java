@@ -3,6 +3,7 @@ package dev.wirecord.logical;
 import dev.wirecord.schema.MessageSchema;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Defines the record header that names a value's schema, for the serde and for the tools. Only a record's last one counts. */
@@ -31,12 +32,31 @@ public final class TypeHeaders {
         return value == null || !appliesTo(topic) ? null : new String(value, StandardCharsets.UTF_8);
     }
 
-    /** Describes how a header's name contradicts a schema. Returns empty if they agree, or if the name is null. */
-    public static Optional<String> mismatch(MessageSchema schema, @Nullable String name) {
+    /** Returns the type id of a version-prefixed value, which outranks the header because a header can be a copy. */
+    public static OptionalInt idOf(byte @Nullable [] value) {
+        return value == null ? OptionalInt.empty() : TypeIds.find(value, Short.BYTES, value.length);
+    }
+
+    /** Returns whether a value's type id shows that the header with this name was copied from another event. */
+    public static boolean isCopied(String name, OptionalInt id) {
+        return id.isPresent() && id.getAsInt() != TypeIds.ofName(name);
+    }
+
+    /**
+     * Describes how a record with a header contradicts a schema. Returns empty if they agree, or if the name is null.
+     *
+     * @param id the value's {@linkplain #idOf type id}
+     */
+    public static Optional<String> mismatch(MessageSchema schema, @Nullable String name, OptionalInt id) {
         if (name == null) {
             return Optional.empty();
         }
         String expected = Events.originalName(schema);
+        if (isCopied(name, id)) {
+            return isCopied(expected, id)
+                    ? Optional.of("the type id names another event, not " + expected)
+                    : Optional.empty();
+        }
         return name.equals(expected) ? Optional.empty() : Optional.of(describe(name) + ", not " + expected);
     }
 

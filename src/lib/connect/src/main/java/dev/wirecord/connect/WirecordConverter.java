@@ -136,7 +136,7 @@ public final class WirecordConverter implements Converter, Versioned {
         try {
             MessageConverter converter = converters().get(topic);
             if (headers != null && !isKey) {
-                converter.checkTypeHeader(topic, headers);
+                converter.checkTypeHeader(topic, headers, value);
             }
             return converter.deserialize(topic, value);
         } catch (RuntimeException e) {

@@ -40,9 +40,24 @@ class TypeHeaderTest {
     }
 
     @Test
-    void aSinkRejectsTheHeaderOfAnotherEvent() {
+    void theTypeIdOutranksACopiedHeader() {
+        assertEquals("17", id(converter.toConnectData("t", typed("Sale", "Payment"), SALE)));
         String message = String.valueOf(assertThrows(
-                        DataException.class, () -> converter.toConnectData("t", typed("Sale", "Payment"), SALE))
+                        DataException.class,
+                        () -> converter(Total.class, "type.header", "true").toConnectData("t", typed("Total"), SALE))
+                .getMessage());
+
+        assertTrue(message.contains("the type id names another event, not Total"), message);
+    }
+
+    @KafkaEvent(byName = false)
+    record Total(long cents) {}
+
+    @Test
+    void aSinkRejectsTheHeaderOfAnotherEvent() {
+        byte[] withoutId = {0, 1, 0};
+        String message = String.valueOf(assertThrows(
+                        DataException.class, () -> converter.toConnectData("t", typed("Sale", "Payment"), withoutId))
                 .getMessage());
 
         assertTrue(message.contains("topic t: the header wirecord.value.type names Payment, not Sale"), message);

@@ -108,7 +108,8 @@ class LinesTest {
     @Test
     void aValueWithTheTypeHeaderOfAnotherEventIsUnreadableOnlyWithTheProperty() throws IOException {
         configs.put("value.schema.file", export(Visit.class));
-        byte[] stored = LinesTest_VisitCodec.INSTANCE.encodeWithVersion(new Visit("home", 0, null), 1);
+        // It has no type id, which would decide.
+        byte[] stored = {0, 1, 0};
         String decoded = print(record(null, stored));
         ConsumerRecord<byte[], byte[]> record = record(null, stored);
         record.headers().add("wirecord.value.type", "Payment".getBytes(UTF_8));
@@ -126,6 +127,17 @@ class LinesTest {
 
     @KafkaEvent(byName = true)
     record Sale(String id) {}
+
+    @Test
+    void theTypeIdOutranksACopiedTypeHeader() throws IOException {
+        configs.put("value.schema.file", export(Sale.class));
+        configs.put("type.header", "true");
+        byte[] sale = LinesTest_SaleCodec.INSTANCE.encodeWithVersion(new Sale("17"), 1);
+        ConsumerRecord<byte[], byte[]> record = record(null, sale);
+        record.headers().add("wirecord.value.type", "Visit".getBytes(UTF_8));
+
+        assertEquals(print(record(null, sale)), print(record));
+    }
 
     @Test
     void aValueWithTheTypeIdOfAnotherEventIsUnreadable() throws IOException {

@@ -374,38 +374,12 @@ class TypeHeaderTest {
     }
 
     @Test
-    void aHeaderOfAnotherEventStaysAndIsLoggedOnce() {
-        WirecordSerializer<Payment> fromCode = WirecordSerializer.of(Payment.class);
-        configs.remove(ENABLED);
+    void aSerializerWithoutTheConfigLeavesTheHeader() {
         Headers headers = typed("Sale");
 
-        try (CapturedLog log = new CapturedLog(WirecordSerde.class)) {
-            fromCode.serialize("payments", headers, PAYMENT);
-            fromCode.serialize("other", headers, PAYMENT);
-            serializer().serialize("payments", headers, PAYMENT);
+        WirecordSerializer.of(Payment.class).serialize("payments", headers, PAYMENT);
 
-            assertEquals(typed("Sale"), headers);
-            assertEquals(2, log.lines().size(), log.lines()::toString);
-            assertTrue(log.lines().get(0).matches("WARNING .*holds Payment.*names Sale.*withTypeHeader\\(\\).*"));
-            assertTrue(log.lines().get(1).contains(ENABLED + "=true"));
-        }
-    }
-
-    @Test
-    void nothingIsLoggedForItsOwnHeaderAStoreOrAKey() {
-        WirecordSerializer<Payment> values = WirecordSerializer.of(Payment.class);
-        WirecordSerializer<Payment> keys = WirecordSerializer.of(Payment.class);
-        keys.configure(configs, true);
-
-        try (CapturedLog log = new CapturedLog(WirecordSerde.class)) {
-            values.serialize("payments", typed("Payment"), PAYMENT);
-            values.serialize("app-totals-changelog", typed("Sale"), PAYMENT);
-            keys.serialize("payments", typed("Sale"), PAYMENT);
-            WirecordSerializer.of(CustomerKey.class, "0+")
-                    .serialize("sales", typed("Sale"), new CustomerKey((short) 1, 7));
-
-            assertEquals(List.of(), log.lines());
-        }
+        assertEquals(typed("Sale"), headers);
     }
 
     @Test

@@ -10,8 +10,10 @@ import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.type.TaggedFields;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -82,6 +84,40 @@ class TypeIdTest {
         WirecordDeserializer<Object> deserializer = new WirecordDeserializer<>();
         deserializer.configure(configs(unlisted, listed), false);
         return deserializer;
+    }
+
+    private static Object readWithHeader(String topic, String header, byte[] bytes) {
+        Map<String, Object> configs = new HashMap<>(configs(Total.class, Booking.class, Reversal.class));
+        configs.put("wirecord.value.type.header", "true");
+        WirecordDeserializer<Object> deserializer = new WirecordDeserializer<>();
+        deserializer.configure(configs, false);
+        return deserializer.deserialize(
+                topic, new RecordHeaders().add("wirecord.value.type", header.getBytes(UTF_8)), bytes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Booking", "Total", "Unknown"})
+    void theIdOutranksACopiedHeader(String header) {
+        byte[] reversal = bytes(Reversal.class, REVERSAL);
+        byte[] charge = bytes(Charge.class, EVENTS.get(Charge.class));
+
+        assertEquals(REVERSAL, readWithHeader("Reversal", header, reversal));
+        assertEquals(REVERSAL, readWithHeader("shared-dlt", header, reversal));
+        String wrongTopic = assertThrows(
+                        SerializationException.class, () -> readWithHeader("Booking", header, reversal))
+                .getMessage();
+        assertTrue(wrongTopic.contains("the type id names Reversal, but must name Booking"), wrongTopic);
+        String unknown = assertThrows(SerializationException.class, () -> readWithHeader("shared-dlt", header, charge))
+                .getMessage();
+        assertTrue(unknown.contains("the type id names another event"), unknown);
+    }
+
+    @Test
+    void theClassOfUnlistedTopicsMayNotShareItsId() {
+        String error = assertThrows(ConfigException.class, () -> deserializer(Booking.class, Namesake.class))
+                .getMessage();
+
+        assertTrue(error.matches("The type id cannot show .*Booking.*Namesake.*remove wirecord.value.class"), error);
     }
 
     @Test
