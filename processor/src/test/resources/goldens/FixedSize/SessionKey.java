@@ -12,5 +12,5 @@ import java.util.UUID;
  * @param start when the session started
  * @param mobile whether the device is mobile
  */
-@KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+")
+@KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+", adapters = dev.wirecord.type.MillisInstant.class)
 public record SessionKey(UUID user, Instant start, boolean mobile) {}

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-@KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
+@KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+", adapters = dev.wirecord.type.MillisInstant.class)
 public record Order(
         OrderId id,
         Status status,

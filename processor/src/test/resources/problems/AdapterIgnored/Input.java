@@ -1,16 +1,21 @@
 package org.example;
 
 import dev.wirecord.annotation.*;
-import dev.wirecord.type.*;
-import java.time.Instant;
 
 class Input {
 
-    @KafkaMessage(type = MessageType.DATA, versions = "0", adapters = LongText.class)
+    @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Order(
             Payment payment) {}
-            //      ^ note [AdapterIgnored] Payment has the adapter ExactInstant, but here the annotation of Order decides its bytes. Add ExactInstant to the `adapters` of Order, unless the field was released without it.
+            //      ^ [AdapterIgnored] Payment has the adapter Input.Mask, but here the annotation of Order decides its bytes, so the adapter would not be used. Add Input.Mask to the `adapters` of Order or, if the field was released without it, write `@SuppressWarnings("wirecord")` on payment.
 
-    @KafkaMessage(type = MessageType.DATA, versions = "0", adapters = {LongText.class, ExactInstant.class})
-    record Payment(String note, Instant at) {}
+    @KafkaMessage(type = MessageType.DATA, versions = "0", adapters = Mask.class)
+    record Payment(Card card) {}
+
+    record Card(String number) {}
+
+    static class Mask {
+        static String toWire(Card card) { return card.number().substring(12); }
+        static Card fromWire(String wire) { return new Card(wire); }
+    }
 }

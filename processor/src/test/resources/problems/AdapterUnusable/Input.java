@@ -15,10 +15,10 @@ class Input {
     }
 
     @KafkaEvent(byName = false, adapters = Seconds.class)
-    //                                            ^ note [AdapterUnusable] Adapter Input.Seconds has a toWire(Instant) that is not static, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
+    //                                            ^ [AdapterUnusable] Adapter Input.Seconds has a toWire(Instant) that is not static, so the codec cannot use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
     record Order(Instant placed) {}
 
     @KafkaEvent(byName = false, adapters = Misnamed.class)
-    //                                             ^ note [AdapterUnusable] Adapter Input.Misnamed has no toWire with one parameter, so the codec does not use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
+    //                                             ^ [AdapterUnusable] Adapter Input.Misnamed has no toWire with one parameter, so the codec cannot use it. Declare a static toWire and fromWire in it or, if fields were released without it, remove it from `adapters`.
     record Payment(Instant paid) {}
 }

@@ -6,7 +6,7 @@ import dev.wirecord.type.*;
 class Input {
 
     @KafkaEvent(byName = true, copyOf = "Order.json")
-    record Order(OpenEnum<Status> status) {}
+    record Order(OpenEnum<Status> status, TaggedFields unknown) {}
 
     enum Status { NEW, PAYED }
     //                 ^ note [CopyConstantMissing] Constant PAYED of status is not in Order.json, so the copy never reads it. If it is PAID, write `@KafkaName("PAID")` on it. If the producer will add it later, put `@SuppressWarnings("wirecord")` on it.

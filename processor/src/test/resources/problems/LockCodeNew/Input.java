@@ -11,7 +11,7 @@ class Input {
     @KafkaMessage(type = MessageType.DATA, versions = "0-1")
     record Order(
             Status status,
-            //     ^ note [LockEnumClosed] status has a new constant, but is not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it, and wrap the enum in `OpenEnum<...>`, which keeps its bytes.
+            //     ^ note [LockEnumClosed] status has a new constant, but is not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it, and wrap the enum in an `OpenEnum`, which keeps its bytes.
             Map<Status, Integer> counts) {}
-            //                   ^ note [LockEnumClosed] the key of counts has a new constant, but is not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it, and wrap the enum in `OpenEnum<...>`, which keeps its bytes.
+            //                   ^ note [LockEnumClosed] the key of counts has a new constant, but is not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it, and wrap the enum in an `OpenEnum`, which keeps its bytes.
 }

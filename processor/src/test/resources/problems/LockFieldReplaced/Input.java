@@ -6,5 +6,5 @@ class Input {
 
     @KafkaEvent(byName = true)
     record Order(Long quantity, dev.wirecord.type.TaggedFields unknown) {}
-    //                ^ [LockFieldReplaced] qty was removed from Order in the edit that adds quantity, so its stored values would no longer be read. If it is moved or replaced, restore it and keep both; see "Move or widen a field" in the manual's events.md. If its values may be discarded and the event is not a Kafka key, declare `@KafkaRetired record Retired(@KafkaField(tag = 912927) Integer qty) {}` in Order instead. If the field was never released, see "Undo an unreleased edit" in the manual's lock.md. If this corrects a copy of another service's event, name the original with `copyOf` instead.
+    //                ^ [LockFieldReplaced] qty was removed from Order in the edit that adds quantity, so its stored values would no longer be read. If it is moved or replaced, restore it and keep both; see "Move or widen a field" in the manual's events.md. If no program uses it and the event is not a Kafka key, declare `@KafkaRetired record Retired(@KafkaField(tag = 912927) Integer qty) {}` in Order instead. If the field was never released, see "Undo an unreleased edit" in the manual's lock.md. If this corrects a copy of another service's event, name the original with `copyOf` instead.
 }

@@ -13,7 +13,7 @@ class Input {
     //                                                                                ^ [RequestName] The name of a request must end in Request, but was "Ask". Write `name = "AskRequest"`, or rename the record.
     record AskRequest(int timeoutMs) {}
 
-    @KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0-4", name = "ListRequest")
+    @KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0-4", name = "ListRequest", flexible = "none")
     record NamedOtherwise(int timeoutMs) {}
 
     @KafkaMessage(apiKey = 1002, type = MessageType.REQUEST, versions = "0-4")

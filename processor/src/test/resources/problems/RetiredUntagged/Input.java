@@ -16,7 +16,7 @@ class Input {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
     record Reused(@KafkaField(tag = 0) int tax) {
-    //                              ^ [TagTaken] Tag 0 is already used by Retired.discount. Keep it on the released field, and give the new field `tag = 1`.
+    //                              ^ [TagTaken] Tag 0 is already used by Retired.discount. Keep it on the released field, and give the new field `tag = 80502`.
         @KafkaRetired
         record Retired(@KafkaField(tag = 0) int discount) {}
     }

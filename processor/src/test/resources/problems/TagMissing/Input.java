@@ -9,6 +9,6 @@ class Input {
     @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "3+")
     record QuotaRequest(
             @KafkaField(tagged = "3+") String rackId,
-            //                   ^ [TagMissing] A field that is tagged in versions 3+ requires `tag`. For a new field, add `tag = 1`. If the field is already released, undo your edit instead.
+            //                   ^ [TagMissing] A field that is tagged in versions 3+ requires `tag`. For a new field, add `tag = 1022487`. If the field is already released, undo your edit instead.
             @KafkaField(versions = "3+", tag = 0) String hostName) {}
 }

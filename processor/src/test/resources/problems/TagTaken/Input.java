@@ -10,7 +10,7 @@ class Input {
     record QuotaRequest(
             @KafkaField(versions = "3+", tag = 0) String rackId,
             @KafkaField(versions = "3+", tag = 0) String hostName,
-            //                                 ^ [TagTaken] Tag 0 is already used by rackId. Keep it on the released field, and give the new field `tag = 1`.
+            //                                 ^ [TagTaken] Tag 0 is already used by rackId. Keep it on the released field, and give the new field `tag = 16401`.
             Entry entry) {}
 
     record Entry(@KafkaField(versions = "3+", tag = 0) int ofAnotherStruct) {}

@@ -20,7 +20,7 @@ class Input {
             @KafkaField(flexible = "") String fourth,
             //                     ^ [VersionsUnreadable] "" is not a valid version range. Remove `flexible` here, because the message's `flexible` applies to all of its fields. Write "none" only for a length that is never compact.
             @KafkaField(tagged = "true") String fifth,
-            //                   ^ [VersionsUnreadable] "true" is not a valid version range. Remove `tagged`. A new tagged field needs `tag = 1`.
+            //                   ^ [VersionsUnreadable] "true" is not a valid version range. Remove `tagged`. A new tagged field needs `tag = 388979`.
             Entry entry) {}
 
     @KafkaStruct(versions = "5-")

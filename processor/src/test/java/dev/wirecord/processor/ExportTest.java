@@ -32,7 +32,7 @@ class ExportTest {
              *
              * @param lines the "ordered" items, 漢
              */
-            @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+", name = "Purchase")
+            @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "1+", name = "Purchase", adapters = dev.wirecord.type.MillisInstant.class)
             public record Order(List<Line> lines, Line gift, java.util.Map<String, java.math.BigDecimal> fees) {
                 public record Line(java.time.Instant added) {}
                 @KafkaRetired record Removed(@KafkaField(tag = 0, versions = "1+") int coupon) {}

@@ -134,10 +134,10 @@ class LockTest {
                 "versions = \"0-3\", flexible = \"3+\", latestVersionUnstable = true, listeners = \"broker\"",
                 "@KafkaField(defaultValue = \"16\", ignorable = true, versions = \"0-3\") int size"));
         assertEquals(before, locked());
-        String log = workspace.compile(
-                quota("versions = \"0-3\", flexible = \"3+\"", "@KafkaField(defaultValue = \"16\") int renamed"));
-        assertTrue(log.contains("Note: [LockRenamed] Field Size is now Renamed"), log);
-        assertEquals(before.replace("Size", "Renamed"), locked());
+        compile(quota(
+                "versions = \"0-3\", flexible = \"3+\"",
+                "@KafkaField(name = \"Size\", defaultValue = \"16\") int renamed"));
+        assertEquals(before, locked());
     }
 
     @Test

@@ -13,6 +13,6 @@
  * {@link dev.wirecord.codec.ScalarStructs}, {@link dev.wirecord.codec.TaggedReads},
  * {@link dev.wirecord.codec.TaggedWrites}, {@link dev.wirecord.codec.EnumCodec},
  * {@link dev.wirecord.codec.ClassValues}, {@link dev.wirecord.codec.FieldRestorer} and
- * {@link dev.wirecord.codec.SealedCases}.
+ * {@link dev.wirecord.codec.SealedCases}. It shares {@link dev.wirecord.codec.TopicPair} with the filter chain.
  */
 package dev.wirecord.codec;

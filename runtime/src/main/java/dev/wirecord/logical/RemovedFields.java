@@ -22,6 +22,7 @@ public final class RemovedFields {
 
     // Exported schemas and compiled codecs contain these, so they must not change.
     static final String ATTRIBUTE = "removed=";
+    static final String RENEWALS = "renewals=";
     private static final String ARRAY = "array-of-";
     private static final String STRUCT = "struct";
     private static final String NULLABLE = "nullable";
@@ -71,6 +72,21 @@ public final class RemovedFields {
                 format(path + field.name() + ".", struct.fields(), attributes);
             }
         }
+    }
+
+    /** Returns the attribute for how often the fields of an event came back after their removal, or got a new name. */
+    public static String formatRenewals(int count) {
+        return RENEWALS + count;
+    }
+
+    /** Returns the count in the attribute from {@link #formatRenewals}, or 0 if it is missing or malformed. */
+    public static int renewals(MessageSchema message) {
+        for (String attribute : MessageAbout.attributes(message.about())) {
+            if (attribute.matches(RENEWALS + "[0-9]{1,4}")) {
+                return Integer.parseInt(attribute.substring(RENEWALS.length()));
+            }
+        }
+        return 0;
     }
 
     /** Returns the body of a message with its removed fields, which are marked as retired. Ignores malformed attributes. */

@@ -53,7 +53,7 @@ final class ConstantCheck {
                     String.join(", ", unknown),
                     file,
                     type.kind() == Kind.ENUM
-                            ? "Add each constant, or wrap the enum in `OpenEnum<...>`"
+                            ? "Add each constant, or wrap the enum in an `OpenEnum`"
                             : "Add each case, or a case with @KafkaUnknown");
         }
     }
@@ -71,7 +71,7 @@ final class ConstantCheck {
                     member.label(),
                     isEnum ? "constants" : "cases",
                     file,
-                    isEnum ? "Wrap the enum in `OpenEnum<...>`" : "Add a case with @KafkaUnknown");
+                    isEnum ? "Wrap the enum in an `OpenEnum`" : "Add a case with @KafkaUnknown");
         }
     }
 

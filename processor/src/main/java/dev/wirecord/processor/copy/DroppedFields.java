@@ -11,7 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Collects the fields of an original that its copy neither declares nor keeps in {@code TaggedFields}. */
+/** Collects the records and classes of a copy that have no {@code TaggedFields}, and so drop the fields that they lack. */
 final class DroppedFields {
 
     private final Set<String> fields = new LinkedHashSet<>();
@@ -24,30 +24,34 @@ final class DroppedFields {
      */
     void compare(StructDeclaration declaration, StructSchema copy, StructSchema original, Versions versions) {
         // The tagged fields of a synthetic struct are sealed cases, which a copy keeps or rejects.
-        if (declaration.synthetic() || !declaration.taggedFields().isEmpty()) {
+        if (declaration.synthetic()
+                || declaration.isSealedEvent()
+                || !declaration.taggedFields().isEmpty()) {
             return;
         }
+        classes.add(declaration.className().simpleName());
         Set<Integer> declared = copy.fields().stream().map(FieldSchema::tag).collect(Collectors.toSet());
         for (FieldSchema field : original.fields()) {
             if (!declared.contains(field.tag())
                     && !SourceFacts.of(field).isRetired()
                     && !versions.intersect(field.versions()).isNone()) {
                 fields.add(original.name() + "." + field.name());
-                classes.add(declaration.className().simpleName());
             }
         }
     }
 
     /** Reports one error at the event, because a nested class may be a class file, which has no source position. */
     void report(Member event, String file, Diagnostics diagnostics) {
-        if (!fields.isEmpty()) {
+        if (!classes.isEmpty()) {
             int others = fields.size() - 1;
             diagnostics.report(
                     event.anchor(),
                     CopyProblem.COPY_DROPS_FIELDS,
                     event.label(),
-                    file,
-                    fields.iterator().next() + (others == 0 ? "" : " and " + others + " more"),
+                    fields.isEmpty()
+                            ? "cannot keep the fields that a later " + file + " adds"
+                            : "lacks fields that " + file + " has ("
+                                    + fields.iterator().next() + (others == 0 ? "" : " and " + others + " more") + ")",
                     String.join(" and ", classes));
         }
     }

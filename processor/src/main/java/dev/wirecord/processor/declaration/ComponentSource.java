@@ -30,7 +30,7 @@ public final class ComponentSource {
         this.name = name;
     }
 
-    /** Returns a component without {@code @KafkaField}. */
+    /** Returns a component without {@code @KafkaField}. Its type is empty if only the user knows it. */
     public static ComponentSource of(String type, String name) {
         return new ComponentSource(Map.of(), type, name);
     }
@@ -134,11 +134,23 @@ public final class ComponentSource {
         return quoted.append('"').toString();
     }
 
+    /** Returns the component in backticks, or in words if its type is unknown. */
+    public String describe() {
+        if (!type.isEmpty()) {
+            return "`" + this + "`";
+        }
+        return name + " with its former type" + (attributes.isEmpty() ? "" : " and `" + annotation() + "`");
+    }
+
+    /** Returns the component's {@code @KafkaField}, which is the same in Java and Kotlin. */
+    public String annotation() {
+        return attributes.entrySet().stream()
+                .map(attribute -> attribute.getKey() + " = " + attribute.getValue())
+                .collect(Collectors.joining(", ", "@KafkaField(", ")"));
+    }
+
     @Override
     public String toString() {
-        String annotation = attributes.entrySet().stream()
-                .map(attribute -> attribute.getKey() + " = " + attribute.getValue())
-                .collect(Collectors.joining(", ", "@KafkaField(", ") "));
-        return (attributes.isEmpty() ? "" : annotation) + type + " " + name;
+        return (attributes.isEmpty() ? "" : annotation() + " ") + type + " " + name;
     }
 }

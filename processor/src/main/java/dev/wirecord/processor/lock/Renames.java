@@ -34,7 +34,7 @@ final class Renames {
         return candidates.stream()
                 .map(old -> !old.hasTag() || DerivedTags.of(old.name()) == old.tag()
                         ? source.withText("name", old.name())
-                        : source.with("tag", old.tag()))
+                        : source.withText("name", old.name()).with("tag", old.tag()))
                 .map(each -> "`" + each + "`")
                 .collect(Collectors.joining(" or "));
     }

@@ -26,7 +26,7 @@ final class Snippets {
 
     static Compilation compileAs(String className, String components, String types, JavaFileObject... others) {
         JavaFileObject source = Sources.source(className, TypeCase.IMPORTS + """
-                @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")
+                @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+", adapters = {dev.wirecord.type.MillisInstant.class, dev.wirecord.type.MillisDuration.class})
                 record M(%s) {}
                 %s
                 """.formatted(components, types));

@@ -69,7 +69,7 @@ record TypeCase(String name, String type, String attributes, String absent, Stri
     private String annotation() {
         return isEvent
                 ? "@KafkaEvent(byName = false, versions = \"0-3\")"
-                : "@KafkaMessage(type = MessageType.DATA, versions = \"0-3\", flexible = \"%s\")"
+                : "@KafkaMessage(type = MessageType.DATA, versions = \"0-3\", flexible = \"%s\", adapters = {dev.wirecord.type.MillisInstant.class, dev.wirecord.type.MillisDuration.class})"
                         .formatted(restrictions.contains("flexible") ? "0+" : "1+");
     }
 

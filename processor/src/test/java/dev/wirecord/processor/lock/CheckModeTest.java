@@ -26,7 +26,10 @@ class CheckModeTest extends LockFixture {
         Files.writeString(lock(), Files.readString(lock()).replace("\n", "\r\n") + "# reviewed");
         assertCompiles(clean(CHECK), ORDER);
         assertRejected("is out of date for shop.Refund.", clean(CHECK), ORDER, message("shop.Refund", "int id"));
-        assertRejected("is out of date for shop.Order.", clean(CHECK), message("shop.Order", "int renamed"));
+        assertRejected(
+                "is out of date for shop.Order.",
+                clean(CHECK),
+                message("shop.Order", "int id, dev.wirecord.type.TaggedFields unknown"));
         assertRejected("[LockFieldChanged]", clean(CHECK), message("shop.Order", "long id"));
         assertRejected("[LockMessageGone]", clean(CHECK), UTIL);
     }

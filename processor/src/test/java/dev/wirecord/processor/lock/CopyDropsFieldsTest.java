@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A copy must keep the fields of its original that it does not declare. */
+/** A copy must keep the fields of its original that it does not declare, also those of a later release. */
 @Tag("slow")
 class CopyDropsFieldsTest extends CopyFixture {
 
@@ -23,7 +23,7 @@ class CopyDropsFieldsTest extends CopyFixture {
             }""";
 
     private List<String> check(String copy) throws IOException {
-        return diagnostics(consumer().compile(view(copy)));
+        return diagnostics(consumer().compile(viewAsWritten(copy)));
     }
 
     @ParameterizedTest
@@ -32,7 +32,7 @@ class CopyDropsFieldsTest extends CopyFixture {
             record Event(String id, Long total) {} | class View { public String id; } | Event.Total | View
             record Event(String id, Long total) {} | @SuppressWarnings("wirecord") record View(String id) {} | Event.Total | View
             record Event(List<L> l) { record L(int n, int m) {} } | record View(List<R> l, TaggedFields unknown) { record R(int n) {} } | L.M | R
-            record Event(Map<String, L> l) { record L(int n, int m) {} } | record View(Map<String, R> l) { record R(int n) {} } | L.M | R
+            record Event(Map<String, L> l) { record L(int n, int m) {} } | record View(Map<String, R> l) { record R(int n) {} } | L.M | View and R
             record Event(String id, L l) { record L(int n, int m) {} } | record View(R l) { record R(int n) {} } | Event.Id and 1 more | View and R
             sealed interface Event { record A(int n, int m) implements Event {} } | sealed interface View { record A(int n) implements View {} } | A.M | A
             """)
@@ -49,12 +49,12 @@ class CopyDropsFieldsTest extends CopyFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            record Event(String id, BigDecimal total, Instant at) {} | record View(Instant at, BigDecimal total, String id) {}
+            record Event(String id, BigDecimal total, Instant at) {} | record View(Instant at, BigDecimal total, String id, TaggedFields unknown) {}
             record Event(String id, L l) { record L(int n) {} } | record View(String id, TaggedFields unknown) {}
             record Event(String id, Long total) {} | class View { public String id; public TaggedFields unknown; }
-            record Event(String id, Long total) {} | record View(String id) { @KafkaRetired record Retired(Long total) {} }
-            record Event(String id) { @KafkaRetired record Retired(Long total) {} } | record View(String id) {}
-            sealed interface Event { record A() implements Event {} record B(int n) implements Event {} } | sealed interface View { record A() implements View {} @KafkaUnknown record Other(TaggedFields all) implements View {} }
+            record Event(String id, Long total) {} | record View(String id, TaggedFields unknown) { @KafkaRetired record Retired(Long total) {} }
+            record Event(String id) { @KafkaRetired record Retired(Long total) {} } | record View(String id, TaggedFields unknown) {}
+            sealed interface Event { record A() implements Event {} record B(int n) implements Event {} } | sealed interface View { record A(TaggedFields unknown) implements View {} @KafkaUnknown record Other(TaggedFields all) implements View {} }
             """)
     void acceptsACopyThatKeepsEveryFieldOrStatesTheLoss(String original, String copy) throws IOException {
         produce(original);
@@ -68,7 +68,7 @@ class CopyDropsFieldsTest extends CopyFixture {
 
         String log = consumer()
                 .compile(
-                        view("@kotlin.Metadata record View(String id) {}"),
+                        viewAsWritten("@kotlin.Metadata record View(String id) {}"),
                         file("kotlin.Metadata", "public @interface Metadata {}"));
 
         assertTrue(log.contains("error: [CopyDropsFields]"), log);
@@ -80,7 +80,7 @@ class CopyDropsFieldsTest extends CopyFixture {
                 @KafkaEvent(byName = true, versions = "1-2", latestVersionUnstable = true)
                 record Event(String id, @KafkaField(versions = "2+") String note) {}"""));
 
-        assertEquals(List.of(), check("record View(String id) {}"));
+        assertTrue(check("record View(String id) {}").getFirst().contains("cannot keep the fields that a later"));
     }
 
     @Test
@@ -90,22 +90,26 @@ class CopyDropsFieldsTest extends CopyFixture {
         byte[] stored = codec(writer, "producer.Event").encodeWithVersion(event, 1);
         String copy = "record View(Place place%s) { public record Place(String city%<s) {} }";
         Workspace consumer = consumer();
-        assertRejected("Add `TaggedFields unknown` to View and Place", consumer, view(copy.formatted("")));
+        assertRejected("Add `TaggedFields unknown` to View and Place", consumer, viewAsWritten(copy.formatted("")));
 
-        assertCompiles(consumer, view(copy.formatted(", TaggedFields unknown")));
+        assertCompiles(consumer, viewAsWritten(copy.formatted(", TaggedFields unknown")));
 
         var codec = codec(consumer.classLoader(), "consumer.View");
         assertArrayEquals(stored, codec.encodeWithVersion(codec.decodeWithVersion(stored), 1));
     }
 
     @Test
-    void anIncrementalBuildKeepsTheStatedLossOfANestedClass() throws IOException {
-        produce(DELIVERY);
-        var copy = view("record View(String id, Place place) {}");
+    void aCopyWithEveryFieldKeepsTheProducersNextOne() throws Exception {
+        produce("record Event(String id) {}");
         Workspace consumer = consumer();
-        String place = "public record Place(String city) { @KafkaRetired record Retired(String street) {} }";
-        assertCompiles(consumer, copy, file("consumer.Place", place));
+        assertRejected("Add `TaggedFields unknown` to View,", consumer, viewAsWritten("record View(String id) {}"));
+        assertCompiles(consumer, viewAsWritten("record View(String id, TaggedFields unknown) {}"));
 
-        assertEquals(List.of(), diagnostics(consumer.compile(copy)));
+        ClassLoader writer = produce(DELIVERY).classLoader();
+        Object event = writer.loadClass("producer.Event").getField("VALUE").get(null);
+        byte[] stored = codec(writer, "producer.Event").encodeWithVersion(event, 1);
+
+        var codec = codec(consumer.classLoader(), "consumer.View");
+        assertArrayEquals(stored, codec.encodeWithVersion(codec.decodeWithVersion(stored), 1));
     }
 }

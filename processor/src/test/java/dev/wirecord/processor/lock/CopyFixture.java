@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.tools.JavaFileObject;
 
 /** A producer that exports {@code Event.json} under its own lock, and a consumer whose lock is {@link #lock}. */
@@ -17,6 +18,9 @@ abstract class CopyFixture extends LockFixture {
 
     private static final String IMPORTS =
             "import dev.wirecord.type.*; import java.math.*; import java.net.URI; import java.time.*; import java.util.*;\n";
+
+    private static final Pattern RECORD =
+            Pattern.compile("(?<!@KafkaRetired |@KafkaValue )(record \\w+\\()((?:[^()]|\\([^()]*\\))*)\\)");
 
     Path schemas() {
         return folder.resolve("schemas");
@@ -40,7 +44,17 @@ abstract class CopyFixture extends LockFixture {
         return producer;
     }
 
+    /** Declares a copy, and adds {@code TaggedFields} to each of its records and classes that has none. */
     static JavaFileObject view(String declaration) {
+        String records = RECORD.matcher(declaration)
+                .replaceAll(each -> each.group().contains("TaggedFields")
+                        ? "$0"
+                        : "$1$2" + (each.group(2).isEmpty() ? "" : ", ") + "TaggedFields unknown)");
+        return viewAsWritten(
+                records.replaceAll("(class \\w+ \\{)(?![^}]*TaggedFields)", "$1 public TaggedFields unknown;"));
+    }
+
+    static JavaFileObject viewAsWritten(String declaration) {
         return file("consumer.View", "@KafkaEvent(byName = true, copyOf = \"Event.json\") public " + declaration);
     }
 

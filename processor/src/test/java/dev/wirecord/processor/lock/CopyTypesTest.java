@@ -3,6 +3,8 @@ package dev.wirecord.processor.lock;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -96,6 +98,9 @@ class CopyTypesTest extends CopyFixture {
         int size = TYPES.size();
         produce("record Event(" + join(size, i -> component(i, "f" + i, "F" + i)) + ") {" + MEMBERS + "}");
         if (isRemoved) {
+            // As the error for a removed primitive advises.
+            Path lock = folder.resolve("producer.lock");
+            Files.writeString(lock, Files.readString(lock).replace(" required", " required removed"));
             produce("record Event() {}");
         }
         // Copy i gives its type to every field.

@@ -117,9 +117,9 @@ class DraftVersionTest extends LockFixture {
 
         assertCompiles(clean(), declare("shop.Order", type, fields("int") + ", @KafkaField(tag = 0) int tip"));
         assertNotes(
-                List.of("[LockRenamed] Field Tip is now Gift"),
+                List.of("[LockMeaning]"),
                 clean(),
-                declare("shop.Order", type, fields("int") + ", @KafkaField(tag = 0) int gift"));
+                declare("shop.Order", type, fields("int") + ", @KafkaField(tag = 0) java.time.LocalDate tip"));
     }
 
     @Test

@@ -17,8 +17,9 @@ final class EditedOrder {
     enum Kind {
         BY_POSITION("@KafkaEvent(byName = false, versions = '%s')"),
         BY_NAME("@KafkaEvent(byName = true, versions = '%s')"),
-        DATA("@KafkaMessage(type = MessageType.DATA, flexible = '0+', versions = '%s')"),
-        CLASSIC("@KafkaMessage(type = MessageType.DATA, versions = '%s')"),
+        DATA(
+                "@KafkaMessage(type = MessageType.DATA, flexible = '0+', adapters = MillisInstant.class, versions = '%s')"),
+        CLASSIC("@KafkaMessage(type = MessageType.DATA, adapters = MillisInstant.class, versions = '%s')"),
         REQUEST(
                 "@KafkaMessage(type = MessageType.REQUEST, apiKey = 1100, name = 'OrderRequest', flexible = '0+', adapters = {MillisInstant.class, MillisDuration.class}, versions = '%s')"),
         RESPONSE(

@@ -301,7 +301,7 @@ class EventChoicesTest extends AdviceFixture {
 
         build(
                 unlocked(NO_LOCK_FILE).withOption("-Awirecord.schemas=" + schemas),
-                "@KafkaEvent(byName = true, copyOf = \"Order.json\") public record Order(int qty) {}");
+                "@KafkaEvent(byName = true, copyOf = \"Order.json\") public record Order(int qty, dev.wirecord.type.TaggedFields unknown) {}");
     }
 
     @Test

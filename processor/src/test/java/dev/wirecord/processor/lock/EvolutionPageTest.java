@@ -37,7 +37,6 @@ class EvolutionPageTest extends OrderFixture {
 
     // The note that a declaration gets if it contains the text.
     private static final Map<String, String> NOTES = Map.of(
-            "smallCents", "[LockRenamed]",
             "@KafkaRetired", "[LockBytesChange]",
             "SHIPPED", "[LockConstantRemoved]",
             "versions = \"1-2\"", VERSION_NEW);

@@ -133,16 +133,21 @@ class JavaFactsTest extends OrderFixture {
     }
 
     @Test
-    void aRenameInAnotherModuleGetsItsNote() throws IOException {
+    void aRenameInAnotherModuleIsRejected() throws IOException {
         JavaFileObject message = order("0", "bank.Contact contact", "");
-        for (String name : List.of("email", "phone")) {
-            Workspace library = new Workspace(Files.createTempDirectory(folder, "library"));
-            assertCompiles(library, source("bank.Contact", "public record Contact(String " + name + ") {}"));
-            assertNotes(
-                    name.equals("email") ? List.of() : List.of("[LockRenamed] bank.Contact: Field Email is now Phone"),
-                    clean().with(library),
-                    message);
-        }
+        assertCompiles(clean().with(library("String email")), message);
+
+        assertRejected(
+                "[LockFieldName] bank.Contact: phone has the place of email",
+                clean().with(library("String phone")),
+                message);
+        assertCompiles(clean().with(library("@KafkaField(name = \"Email\") String address")), message);
+    }
+
+    private Workspace library(String component) throws IOException {
+        Workspace library = new Workspace(Files.createTempDirectory(folder, "library"));
+        assertCompiles(library, source("bank.Contact", "@KafkaStruct public record Contact(" + component + ") {}"));
+        return library;
     }
 
     @Test

@@ -17,6 +17,7 @@ class MovedFieldsRecipeTest extends CopyFixture {
 
     private static final Page RECIPE = Page.read("reference/events.md").section("Move or widen a field");
     private static final String RECORD = RECIPE.blocks("java").get(0);
+    private static final String RETIRED = "@KafkaRetired record Retired(String street, String city, int qty) {}";
     private static final String CONSTRUCTOR = "(?s)public Order \\{.*?\n {4}}";
     private static final String OLD_RECORD =
             "@KafkaEvent(byName = true) public record Order(String street, String city, int qty, TaggedFields unknown) { %s }";
@@ -63,7 +64,8 @@ class MovedFieldsRecipeTest extends CopyFixture {
         assertEquals(0, wrongReads(both, derived, rewritten, Long.MAX_VALUE));
 
         Release finished = release(
-                "@KafkaEvent(byName = true) public record Order(Address address, Long quantity, TaggedFields unknown) {}",
+                "@KafkaEvent(byName = true) public record Order(Address address, Long quantity, TaggedFields unknown) {"
+                        + RETIRED + "}",
                 "o = OrderBuilder.from(o).address(a).build();",
                 "o = OrderBuilder.from(o).quantity(n).build();",
                 "o.address(), o.quantity()");
@@ -95,7 +97,8 @@ class MovedFieldsRecipeTest extends CopyFixture {
         // Finishing relies on a rewrite storing what the getters return.
         byte[] stored = old.edit(old.edit(EMPTY, 1, 7), 2, 3);
         Release finished = release(
-                "@KafkaEvent(byName = true) public class Order { public Address address; public Long quantity; }",
+                "@KafkaEvent(byName = true) public class Order { public Address address; public Long quantity; "
+                        + RETIRED + "}",
                 "",
                 "",
                 "o.address, o.quantity");

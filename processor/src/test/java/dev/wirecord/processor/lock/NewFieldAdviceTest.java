@@ -53,10 +53,10 @@ class NewFieldAdviceTest extends AdviceFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             REQUEST     | int      | old messages, a reads as zero   | 0                    | 30
-            RESPONSE    | Duration | old messages, a reads as zero   | PT0S                 | PT30S
+            RESPONSE    | long     | old messages, a reads as zero   | 0                    | 30
             REQUEST     | Status   | old messages, a reads as OK     | OK                   | DECLINED
             BY_POSITION | boolean  | stored values, a reads as false | false                | true
-            CLASSIC     | Instant  | stored values, a reads as zero  | 1970-01-01T00:00:00Z | 2030-01-31T12:00:00Z
+            CLASSIC     | short    | stored values, a reads as zero  | 0                    | 30
             """)
     void adviceNamesTheZeroThatADefaultValueReplaces(Kind kind, String type, String named, String zero, String chosen)
             throws Exception {
@@ -81,22 +81,12 @@ class NewFieldAdviceTest extends AdviceFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"LocalDateTime, 1970-01-01T00:00", "BigDecimal, 0"})
-    void adviceNamesTheZeroOfAStructThatAnOptionalReplaces(String type, String zero) throws Exception {
-        MessageCodec<Object> old = compile(new EditedOrder(REQUEST, "int qty").file());
-        String released = Files.readString(lock());
+    @CsvSource({"REQUEST, LocalDateTime", "REQUEST, BigDecimal", "RESPONSE, Duration", "CLASSIC, Instant"})
+    void adviceInventsNoTimeOrDecimal(Kind kind, String type) throws Exception {
+        MessageCodec<Object> old = compile(new EditedOrder(kind, "int qty").file());
 
-        String error = error(REQUEST, "int qty; " + type + " a");
+        MessageCodec<Object> now = follow(kind, "int qty", firstAlternative(error(kind, "int qty; " + type + " a")));
 
-        assertTrue(error.contains("a reads as zero, unless you declare it as an Optional now."), error);
-        MessageCodec<Object> pasted = follow(REQUEST, "int qty", firstAlternative(error));
-        assertEquals(
-                "Order[qty=3, a=" + zero + "]",
-                pass(create(old, 3), old, pasted).toString());
-
-        Files.writeString(lock(), released);
-        MessageCodec<Object> now =
-                follow(REQUEST, "int qty", firstAlternative(error).replace(type, "Optional<" + type + ">"));
         assertEquals(
                 "Order[qty=3, a=Optional.empty]", pass(create(old, 3), old, now).toString());
     }

@@ -25,7 +25,8 @@ abstract class OrderFixture extends LockFixture {
 
     static JavaFileObject order(String versions, boolean isDraft, String components, String nested) {
         String annotation =
-                "@KafkaMessage(type = MessageType.DATA, versions = '%s', flexible = '0+', latestVersionUnstable = %s)";
+                "@KafkaMessage(type = MessageType.DATA, versions = '%s', flexible = '0+', latestVersionUnstable = %s,"
+                        + " adapters = {MillisInstant.class, MillisDuration.class})";
         return withAnnotation(annotation.formatted(versions, isDraft), components, nested);
     }
 

@@ -131,8 +131,10 @@ class RemovalAdviceTest extends AdviceFixture {
         String error = error(REQUEST, "int qty");
 
         assertTrue(error.contains("If clients no longer set it, and programs may read it as GREEN, write"), error);
-        MessageCodec<Object> now =
-                follow(REQUEST, "int qty", firstAlternative(error).replace("...", "Color"));
+        MessageCodec<Object> now = follow(
+                REQUEST,
+                "int qty",
+                firstAlternative(error).replaceFirst("a with its former type and `([^`]+)`", "`$1 Color a`"));
         assertEquals("Order[qty=3, a=GREEN]", read(now, "0002 00000003 00").toString());
     }
 

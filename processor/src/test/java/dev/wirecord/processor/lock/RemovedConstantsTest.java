@@ -38,7 +38,7 @@ class RemovedConstantsTest extends OrderFixture {
         assertEquals("Order[s=" + decoded + "]", value.toString());
         assertEquals("0000" + stored + "00", HexFormat.of().formatHex(codec.encodeWithVersion(value, 0)));
         assertLockContains("    " + line + "\n");
-        assertRejected("wrap the enum in `OpenEnum<...>`", clean(), order("0", "S s", "enum S " + after));
+        assertRejected("wrap the enum in an `OpenEnum`", clean(), order("0", "S s", "enum S " + after));
         edit(order("0", "OpenEnum<S> s", "enum S " + before));
         assertLockContains("    " + line.replace(" reserved", "") + "\n");
     }

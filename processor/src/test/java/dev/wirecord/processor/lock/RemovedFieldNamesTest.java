@@ -19,7 +19,7 @@ class RemovedFieldNamesTest extends CopyFixture {
         produce("record Event(String note, Integer count) {}");
         produce("record Event(Integer count) {}");
         String tag = Page.matches("Count .*tag (\\d+)", Files.readString(lock)).get(0);
-        String renamed = "record Event(@KafkaField(tag = " + tag + ") Integer note) {}";
+        String renamed = "record Event() { @KafkaRetired record R(@KafkaField(tag = " + tag + ") Integer note) {} }";
         produce(renamed);
         String written = Files.readString(lock);
 

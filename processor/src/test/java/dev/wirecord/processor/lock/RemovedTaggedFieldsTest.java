@@ -51,15 +51,6 @@ class RemovedTaggedFieldsTest extends CopyFixture {
     }
 
     @Test
-    void aCopyGetsNone() throws IOException {
-        produce("record Event(String a, TaggedFields t) {}");
-        String copy = "@KafkaEvent(byName = true, copyOf = \"Event.json\") record Order(String a%s) {}";
-
-        assertEquals("", noted(consumer(), copy.formatted(", TaggedFields t")));
-        assertEquals("", noted(consumer(), copy.formatted("")));
-    }
-
-    @Test
     void theEventGetsTheNoteForARecordOfALibrary() throws IOException {
         Workspace library = new Workspace(Files.createDirectory(folder.resolve("library")));
         String order = "EVENT record Order(lib.Line line) {}";

@@ -67,7 +67,7 @@ class RepeatedFlexibleTest extends OrderFixture {
         edit(withAnnotation(MESSAGE, plain + "a", ""));
 
         assertEquals(original, lockText());
-        edit(withAnnotation(MESSAGE, repeated + "renamed", ""), "[LockRenamed]");
+        edit(withAnnotation(MESSAGE, repeated.replace(")", ", name = 'A')") + "renamed", ""));
     }
 
     @ParameterizedTest

@@ -54,7 +54,7 @@ class RetiredFieldsTest extends OrderFixture {
 
     @Test
     void adviceForATagGapKeepsStoredData() throws Exception {
-        assertRejected("@KafkaRetired record Retired(@KafkaField(tag = 0) ...)", clean(), order("0", TIP, ""));
+        assertRejected("with `@KafkaField(tag = 0)`, in a nested @KafkaRetired record", clean(), order("0", TIP, ""));
         assertEquals("Order[tip=2]", readStored(retiring(TIP, DISCOUNT), retired("discount")));
     }
 

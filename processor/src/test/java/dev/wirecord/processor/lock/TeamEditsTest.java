@@ -92,10 +92,8 @@ class TeamEditsTest extends LockFixture {
                         && log.contains("`@KafkaField(tag = 966244) String nickname`"),
                 log);
         assertFalse(log.contains("[LockFieldMoved]"), log);
-        assertNotes(
-                List.of("[LockRenamed] Field Email is now Mail"),
-                clean(),
-                order("String id, String mail, int age", ""));
+        assertRejected(
+                "[LockFieldName] mail has the place of email", clean(), order("String id, String mail, int age", ""));
     }
 
     @Test

@@ -2,14 +2,15 @@ package dev.wirecord.processor.lock;
 
 import static dev.wirecord.processor.fixture.Sources.source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.logical.Events;
 import dev.wirecord.processor.fixture.Workspace;
 import dev.wirecord.support.Page;
+import dev.wirecord.type.TaggedFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,11 +36,16 @@ class TypeIdTest extends AdviceFixture {
             """;
 
     private static JavaFileObject event(String attributes) {
-        return source("shop.Order", "@KafkaEvent(byName = true" + attributes + ") public record Order(String id) {}");
+        String kept = attributes.contains("copyOf") ? ", dev.wirecord.type.TaggedFields unknown" : "";
+        return source(
+                "shop.Order",
+                "@KafkaEvent(byName = true" + attributes + ") public record Order(String id" + kept + ") {}");
     }
 
     private static String write(MessageCodec<Object> codec) throws ReflectiveOperationException {
-        return HexFormat.of().formatHex(codec.encodeWithVersion(create(codec, "17"), 1));
+        boolean isCopy = Events.isCopy(codec.schema());
+        Object value = isCopy ? create(codec, "17", TaggedFields.EMPTY) : create(codec, "17");
+        return HexFormat.of().formatHex(codec.encodeWithVersion(value, 1));
     }
 
     private static String decode(MessageCodec<Object> codec, String hex) {
@@ -129,7 +135,8 @@ class TypeIdTest extends AdviceFixture {
 
     @Test
     void aLockedEventWhoseExportedNameIsTakenStillReadsItsValuesAfterTheAdvice() throws Exception {
-        JavaFileObject namesake = source("mail.Order", "@KafkaEvent(byName = true) public record Order(int count) {}");
+        JavaFileObject namesake =
+                source("mail.Order", "@KafkaEvent(byName = true, name = \"Order\") public record Order(int count) {}");
         String export = "-Awirecord.export=" + folder.resolve("schemas");
         compile(event(""), namesake);
         String error = errors(clean(export).compile(namesake, event(""))).get(0);
@@ -167,19 +174,18 @@ class TypeIdTest extends AdviceFixture {
     }
 
     @Test
-    void aConsumersOwnClassReadsTheWritersValuesAfterEitherAdvice() throws Exception {
+    void aConsumersOwnClassReadsTheWritersValuesAfterTheOtherAdvice() throws Exception {
         String view = ", name = \"OrderView\"";
         MessageCodec<Object> own = compile(event(view));
         String error = assertThrows(MalformedMessageException.class, () -> decode(own, WITH_ID))
                 .getMessage();
-        assertFalse(error.contains("`name"), error);
 
         Workspace copy = clean(export("Order", ""));
         assertNotes(List.of("[LockCopyCorrected]"), copy, event(view + ", copyOf = \"Order.json\""));
         assertEquals(WITH_ID, write(codec(copy)));
-        assertEquals("Order[id=17]", decode(codec(copy), WITH_ID));
+        assertEquals("Order[id=17, unknown=[]]", decode(codec(copy), WITH_ID));
 
-        String advice = ", " + Page.matches("`([^`]*)`", error).get(0);
+        String advice = ", " + Page.matches("`([^`]*)`", error).getLast();
         MessageCodec<Object> withoutId = compile(event(view + advice));
         assertEquals("Order[id=17]", decode(withoutId, WITH_ID));
         assertEquals("Order[id=17]", decode(withoutId, write(own)));

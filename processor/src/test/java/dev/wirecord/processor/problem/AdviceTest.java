@@ -41,7 +41,7 @@ class AdviceTest {
             versions = {"0-1">"0-2"}, flexible = "1+" | @KafkaField(tag = 0{>, versions = "0+"}{>, tagged = "2+"}) byte a | 07
             versions = "0-1", flexible = "1+" | byte a, @KafkaField(tag = 0, {versions = "0+">versions = "1+"}, {tagged = "none">tagged = "1+"}) int b | 07
             versions = "0-2", flexible = "1+" | @KafkaField(tag = 0, versions = {"0-2">"0+"}, tagged = {"1-2">"1+"}) byte a | 07
-            versions = "0", flexible = "0+" | @KafkaField(tag = 0) byte a, @KafkaField({tag = 0>tag = 1}) int b, @KafkaField({tag = -1>tag = 2}) int c, @KafkaField(tagged = "0+"{>, tag = 3}) int d | 01000107
+            versions = "0", flexible = "0+" | @KafkaField(tag = 0) byte a, @KafkaField({tag = 0>tag = 290809}) int b, @KafkaField({tag = -1>tag = 499567}) int c, @KafkaField(tagged = "0+"{>, tag = 1149644}) int d | 01000107
             versions = "0", flexible = "0+" | byte a, @KafkaField(tag = 0) {Records>ByteBuffer} b | 0700
             versions = "0-2", flexible = "1+" | byte a, @KafkaField(versions = "0+", tagged = "1+", tag = 0, {nullable = "2+">nullable = "1+"}) @Nullable String b | 070000
             versions = "0" | byte a, @KafkaField(nullable = "0+") {Part b>Bill.@Nullable Part b} | 07ff
@@ -113,7 +113,7 @@ class AdviceTest {
     void neverOffersAGapToANewField() {
         String advice = messages(compile(
                 "versions = \"0\", flexible = \"0+\"", "@KafkaField(tag = 1) int tip, @KafkaField(tag = 1) int tax"));
-        assertTrue(advice.contains("give the new field `tag = 2`"), advice);
+        assertTrue(advice.contains("give the new field `tag = 80502`"), advice);
     }
 
     @Test

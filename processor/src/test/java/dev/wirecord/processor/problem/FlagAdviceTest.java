@@ -23,10 +23,10 @@ class FlagAdviceTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            versions = "0"                    | tagged = "true"          | 01 00 02 0261
-            versions = "0", flexible = "0+"   | tagged = "true"          | 01 00 02 0261
-            versions = "0-2", flexible = "2+" | tagged = "true"          | 01 00 02 0261
-            versions = "2", flexible = "1+"   | tagged = "yes"           | 01 00 02 0261
+            versions = "0"                    | tagged = "true"          | 01 c7cf0f 02 0261
+            versions = "0", flexible = "0+"   | tagged = "true"          | 01 c7cf0f 02 0261
+            versions = "0-2", flexible = "2+" | tagged = "true"          | 01 c7cf0f 02 0261
+            versions = "2", flexible = "1+"   | tagged = "yes"           | 01 c7cf0f 02 0261
             versions = "0-2", flexible = "2+" | tagged = "true", tag = 0 | 01 00 02 0261
             versions = "0"                    | flexible = "true"        | 0261 00
             versions = "0-2", flexible = "2+" | flexible = "true"        | 0261 00
@@ -43,7 +43,7 @@ class FlagAdviceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tagged, '', 01 00 02 0261", "flexible, 0000, 0261 00"})
+    @CsvSource({"tagged, '', 01 c7cf0f 02 0261", "flexible, 0000, 0261 00"})
     void theAdviceForAReleasedMessageKeepsItsVersion(String attribute, String released, String added) {
         String advice = advice("versions = \"0\"", attribute + " = \"true\"");
         String versions = Page.matches("raise Note to (\\S+)", advice).get(0);
@@ -67,7 +67,9 @@ class FlagAdviceTest {
                             @KafkaField(tagged = "true") int c) {}
                 }
                 """));
-        assertEquals("tag = 1, tag = 2", attributes("tag", compilation.errors().toString()));
+        assertEquals(
+                "tag = 851523, tag = 499567",
+                attributes("tag", compilation.errors().toString()));
     }
 
     private static String advice(String message, String field) {

@@ -45,6 +45,7 @@ class ReleasedUnsignedTimesTest {
     private static final Path NARROW = Compilation.RELEASED.resolve("unsigned-narrow");
     private static final Path RETIRED = Compilation.RELEASED.resolve("unsigned-retired");
     private static final String PACKAGE = "org.example.delivery.";
+    private static final String KEEPING = "LocalDate moved, dev.wirecord.type.TaggedFields unknown";
     private static final String DUE = "@KafkaField(type = WireType.UINT16) LocalDate due";
 
     /** The Kafka type of each {@code Value} in the corrected lock, by block. */
@@ -100,8 +101,9 @@ class ReleasedUnsignedTimesTest {
         Project project = new Project(WIDE);
         String[] options = {"-Awirecord.lock.mode=" + mode, "-Awirecord.lock.base=" + project.base};
 
+        String released = Files.readString(project.lock);
         String notes = project.check(options);
-        assertEquals(Files.readString(WIDE.resolve("wire.lock")), Files.readString(project.lock));
+        assertEquals(released, Files.readString(project.lock));
         project.check();
         notes += project.check(options);
 
@@ -140,7 +142,7 @@ class ReleasedUnsignedTimesTest {
 
         assertError("[LockFieldChanged]", project.errors());
 
-        Files.delete(project.lock);
+        project.emptyLock();
         try (URLClassLoader loader = project.load()) {
             Class<?> invoice = loader.loadClass(PACKAGE + "Invoice");
             String message = assertThrows(IllegalStateException.class, () -> restore(WIDE, "invoice-v1", invoice))
@@ -154,8 +156,9 @@ class ReleasedUnsignedTimesTest {
     void theReleasedCopyKeepsAStoredValueOnceItHasTaggedFields() throws Exception {
         Project project = new Project(WIDE);
         project.schemas = WIDE.resolve("schemas").toAbsolutePath();
+        project.edit("VisitView", KEEPING, "LocalDate moved");
         assertError("[CopyDropsFields]", project.errors());
-        project.addTaggedFieldsToCopy();
+        project.edit("VisitView", "LocalDate moved", KEEPING);
 
         try (URLClassLoader loader = project.load("-Awirecord.lock.base=" + project.base)) {
             byte[] visit = stored(WIDE, "visit-v1");
@@ -171,7 +174,6 @@ class ReleasedUnsignedTimesTest {
         Path export = directory.resolve("export");
         project.check("-Awirecord.export=" + export);
         project.schemas = export;
-        project.addTaggedFieldsToCopy();
 
         String visit = Files.readString(export.resolve("Visit.json"));
         assertEquals(List.of("int64", "int32", "uint16"), matches("\"Value\", \"type\": \"(\\w+)\"", visit));
@@ -187,11 +189,11 @@ class ReleasedUnsignedTimesTest {
     @Tag("slow")
     void aCopyWithARetiredTimeAcceptsTheCorrectedExport() throws IOException {
         Project project = new Project(WIDE);
-        Files.delete(project.lock);
+        project.emptyLock();
         Path export = directory.resolve("export");
         project.check("-Awirecord.export=" + export);
         project.schemas = export;
-        Files.delete(project.lock);
+        project.emptyLock();
 
         Files.writeString(project.sources.resolve("VisitView.java"), """
                 package org.example.delivery;
@@ -222,7 +224,7 @@ class ReleasedUnsignedTimesTest {
     void aCopyWithoutTheWrapperOfTheOriginalGetsANote() throws IOException {
         Project project = new Project(WIDE);
         assertFalse(project.check().contains("[CopyUnsignedTime]"));
-        Files.delete(project.lock);
+        project.emptyLock();
         project.edit("VisitView", "Day booked", "LocalDate booked");
 
         assertEquals(List.of("booked"), matches("\\[CopyUnsignedTime] (\\w+)", project.check()));
@@ -302,7 +304,7 @@ class ReleasedUnsignedTimesTest {
             """)
     void aStructKeepsItsTypeInRetiredFieldsInAnyOrder(String components, String expected) throws IOException {
         Project project = new Project(NARROW);
-        Files.delete(project.lock);
+        project.emptyLock();
         Files.delete(project.sources.resolve("Examples.java"));
         Files.writeString(project.sources.resolve("Delivery.java"), """
                 package org.example.delivery;
@@ -323,7 +325,7 @@ class ReleasedUnsignedTimesTest {
     @ValueSource(strings = {"after = \"\"", "tag = 0"})
     void theCorrectedLockRejectsATimeThatIsRetiredWithItsType(String place) throws IOException {
         Project project = new Project(NARROW);
-        Files.delete(project.lock);
+        project.emptyLock();
         Files.delete(project.sources.resolve("Examples.java"));
         String live = place.startsWith("tag") ? DUE.replace(")", ", " + place + ")") : DUE;
         project.edit("Delivery", DUE, live);
@@ -345,7 +347,7 @@ class ReleasedUnsignedTimesTest {
     @Tag("slow")
     void aRetiredStructKeepsItsTypeAndSkipsNarrowValues() throws Exception {
         Project project = new Project(NARROW);
-        Files.delete(project.lock);
+        project.emptyLock();
         Files.delete(project.sources.resolve("Examples.java"));
         Files.writeString(project.sources.resolve("Delivery.java"), """
                 package org.example.delivery;
@@ -510,13 +512,24 @@ class ReleasedUnsignedTimesTest {
             Files.writeString(
                     Files.createDirectories(schemas).resolve("Visit.json"),
                     visit.replaceFirst("(?s)\\{ \"name\": \"Day\".*?] },", ""));
-            Files.copy(release.resolve("wire.lock"), lock);
-            Files.copy(lock, base);
+            Files.copy(release.resolve("wire.lock"), base);
+            // The changelog's step for a copy, and its effect on the lock.
+            Files.writeString(lock, Files.readString(base).replaceFirst("(?m)^\\S+VisitView: .*", "$0, keeps-tags"));
+            if (Files.exists(sources.resolve("VisitView.java"))) {
+                edit("VisitView", "LocalDate moved", KEEPING);
+            }
         }
 
-        /** Applies the changelog's step for a copy that omits a field. */
-        void addTaggedFieldsToCopy() throws IOException {
-            edit("VisitView", "LocalDate moved", "LocalDate moved, dev.wirecord.type.TaggedFields unknown");
+        /** Makes every message new. One of them must then state the precision that it was released with. */
+        void emptyLock() throws IOException {
+            Files.delete(lock);
+            Path lease = sources.resolve("Lease.java");
+            if (Files.exists(lease) && !Files.readString(lease).contains("MillisInstant")) {
+                edit(
+                        "Lease",
+                        "@KafkaMessage(",
+                        "@KafkaMessage(adapters = {dev.wirecord.type.MillisInstant.class, dev.wirecord.type.MillisDuration.class}, ");
+            }
         }
 
         void edit(String type, String from, String to) throws IOException {

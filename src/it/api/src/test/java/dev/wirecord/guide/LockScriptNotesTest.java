@@ -45,7 +45,8 @@ class LockScriptNotesTest extends LockScriptFixture {
 
         List<String> notes = notes("");
         assertEquals(1, notes.size(), notes.toString());
-        assertTrue(notes.get(0).startsWith("Order.java:2: [LockRenamed] Field Email is now Phone,"), notes.get(0));
+        assertTrue(
+                notes.get(0).startsWith("Order.java:2: [LockFieldName] phone has the place of email,"), notes.get(0));
 
         commit("echo '// unrelated' >> Order.java");
         assertTrue(check("").endsWith("Checked wire.lock.\n"));
@@ -80,13 +81,10 @@ class LockScriptNotesTest extends LockScriptFixture {
     }
 
     @Test
-    void theAdviceOfANoteWorksAfterTheMergeWithTheOverrideThatItsSectionNames() throws Exception {
+    void aMergedEditIsUndoneWithTheOverrideThatTheManualNames() throws Exception {
         replaceEmailByPhone();
-        String heading = Page.matches(
-                        "merged, see \"(.+?)\" in the manual's lock.md",
-                        notes("").get(0))
-                .get(0);
-        String section = Page.read("reference/lock.md").section(heading).text();
+        String section =
+                Page.read("reference/lock.md").section("Undo a merged edit").text();
 
         revertAndAddANewField();
 
@@ -280,6 +278,8 @@ class LockScriptNotesTest extends LockScriptFixture {
         write("String email", "");
         commit("mvn compile");
         write("\nString phone", "");
+        Path lock = project.resolve("wire.lock");
+        Files.writeString(lock, Files.readString(lock).replace(" Email ", " Phone "));
         commit("mvn compile");
     }
 

@@ -25,9 +25,9 @@ final class ChangingSources {
     record Kind(String name, String annotation, String nullable, boolean isTagged, boolean isBean) {}
 
     private static final String CLASSIC =
-            "@KafkaMessage(type = MessageType.DATA, versions = \"0-1\", flexible = \"1+\")";
+            "@KafkaMessage(type = MessageType.DATA, versions = \"0-1\", flexible = \"1+\", adapters = {dev.wirecord.type.MillisInstant.class, dev.wirecord.type.MillisDuration.class})";
     private static final String FLEXIBLE =
-            "@KafkaMessage(type = MessageType.DATA, versions = \"0\", flexible = \"0+\")";
+            "@KafkaMessage(type = MessageType.DATA, versions = \"0\", flexible = \"0+\", adapters = {dev.wirecord.type.MillisInstant.class, dev.wirecord.type.MillisDuration.class})";
 
     static final List<Kind> KINDS = List.of(
             new Kind("Required", CLASSIC, "", false, false),

@@ -180,17 +180,17 @@ final class DeclarationSource {
                             "@KafkaEvent(" + versions.replace("versions = \"1\", ", "") + "adapters = {",
                             "}" + draft + ", byName = " + (identity != Identity.POSITION)
                                     + (identity == Identity.FIELD_NAME_WITHOUT_TYPE_ID ? ", typeId = false" : "")
+                                    // The events of one build have the same name in different packages.
+                                    + ", name = \"" + declaration.body().name().simpleName() + "\""
                                     + ")\n"));
         }
         return "@KafkaMessage(type = MessageType.%s, versions = \"%s\", flexible = \"%s\"%s)\n"
                 .formatted(
-                        declaration.apiKey() < 0
-                                ? "DATA"
-                                : "REQUEST, adapters = {dev.wirecord.type.MillisInstant.class, dev.wirecord.type.MillisDuration.class}, apiKey = "
-                                        + declaration.apiKey(),
+                        declaration.apiKey() < 0 ? "DATA" : "REQUEST, apiKey = " + declaration.apiKey(),
                         declaration.versions(),
                         declaration.flexible(),
-                        draft);
+                        draft
+                                + ", adapters = {dev.wirecord.type.MillisInstant.class, dev.wirecord.type.MillisDuration.class}");
     }
 
     private static String wrapper(Wrapper wrapper) {

@@ -30,7 +30,7 @@ enum Edit {
     END_FIELD_IN_RELEASED_VERSION(NOT_REQUIRED, field(FieldEdits::endInReleasedVersion)),
     DELETE_FIELD(NOT_REQUIRED, field(FieldEdits::delete)),
     SWAP_FIELDS(NOT_REQUIRED, struct(StructEdits::swapFields)),
-    RENAME_OR_REPLACE_FIELD(ALWAYS, field(FieldEdits::replace)),
+    RENAME_OR_REPLACE_FIELD(NOT_REQUIRED, field(FieldEdits::replace)),
     RENAME_COMPONENT_ONLY(ALWAYS, field(FieldEdits::renameComponentOnly)),
     RENAME_RECORD(ALWAYS, type(CodeEdits::renameRecord)),
 

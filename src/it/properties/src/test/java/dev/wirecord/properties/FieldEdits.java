@@ -47,7 +47,7 @@ final class FieldEdits {
         return Optional.of(site.owner().with(site.structWithoutField()));
     }
 
-    /** Gives the field another name. The compiler cannot tell that from a replacement with another meaning. */
+    /** Gives the field another name. The compiler cannot tell that from a replacement, so it accepts that only in a draft. */
     static Optional<Declaration> replace(FieldSite site) {
         Field renamed = renamed(site.field(), site.owner().names());
         return change(site, true, copy -> {

@@ -31,8 +31,11 @@ final class NamedEdits {
         return add(plain(new Declaration(body, -1, VERSIONS, Versions.ALL, true, false)));
     }
 
+    /** Adds a field that can be null, because the lock would reject the removal of a primitive, also in a revert. */
     Declaration add(Declaration event) {
-        JavaType type = types().next(site(1), each -> each != Scalar.RECORDS && TypeRules.isComponent(each));
+        JavaType type = types().next(
+                        site(1),
+                        each -> each != Scalar.RECORDS && TypeRules.isComponent(each) && !TypeRules.isPrimitive(each));
         Field added = Field.of(names.newMember(), type);
         return plain(edit(event, pick(random, structs(event)), fields -> {
             fields.add(random.nextInt(fields.size() + 1), added);
@@ -40,10 +43,14 @@ final class NamedEdits {
         }));
     }
 
+    /** Removes a field that can be null. The lock rejects the removal of a primitive. */
     Declaration remove(Declaration event) {
         return edit(event, pick(random, structs(event)), fields -> {
-            if (!fields.isEmpty()) {
-                fields.remove(random.nextInt(fields.size()));
+            List<Field> nullable = fields.stream()
+                    .filter(field -> !TypeRules.isPrimitive(field.type()))
+                    .toList();
+            if (!nullable.isEmpty()) {
+                fields.remove(pick(random, nullable));
             }
             return fields;
         });

@@ -4,6 +4,8 @@ import dev.wirecord.annotation.KafkaCode;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.KafkaValue;
 import dev.wirecord.annotation.MessageType;
+import dev.wirecord.type.MillisDuration;
+import dev.wirecord.type.MillisInstant;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +22,11 @@ import java.util.Set;
 import java.util.UUID;
 
 /** An order as a program would model it. */
-@KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
+@KafkaMessage(
+        type = MessageType.DATA,
+        versions = "0",
+        flexible = "0+",
+        adapters = {MillisInstant.class, MillisDuration.class})
 public record Order(
         Id id,
         Status status,

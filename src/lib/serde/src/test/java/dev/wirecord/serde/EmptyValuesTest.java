@@ -69,7 +69,9 @@ class EmptyValuesTest {
             assertNull(wrapper.deserialize("carts", new RecordHeaders(), ByteBuffer.allocate(0)));
             assertEquals(cart, wrapper.deserialize("carts", wirecord));
             assertEquals(cart, wrapper.deserialize("carts", json));
-            assertThrows(SerializationException.class, () -> wrapper.deserialize("carts", otherEvent, wirecord));
+            // It has no type id, so the header decides.
+            byte[] withoutId = {0, 1, 0};
+            assertThrows(SerializationException.class, () -> wrapper.deserialize("carts", otherEvent, withoutId));
         }
     }
 }

@@ -19,7 +19,6 @@ import java.io.ObjectOutputStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TypeHeaderTest {
@@ -52,11 +50,6 @@ class TypeHeaderTest {
 
     @KafkaEvent(byName = true, typeId = false)
     record Payment(String saleId) {}
-
-    @KafkaEvent(byName = true, typeId = false)
-    record Delivery(String id, Place place) {
-        record Place(String street, String city) {}
-    }
 
     interface Elsewhere {
         @KafkaEvent(byName = true, typeId = false)
@@ -233,44 +226,6 @@ class TypeHeaderTest {
 
         assertEquals("17", Generation.get(charge, "saleId"));
         assertEquals(typed("Payment"), headers);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        (Place place) { public record Place(String city, TaggedFields unknown) {} }                       | shop.Copy
-        (Place place, TaggedFields unknown) { public record Place(String city) {} }                       | shop.Copy$Place
-        (Place place, TaggedFields unknown) { public record Place(String city, TaggedFields unknown) {} } |
-        """)
-    void aCopyThatDropsFieldsIsLoggedOnceWhenItIsSerialized(String body, String lossy, @TempDir Path directory)
-            throws Exception {
-        // The producer adds the id and the street after the copy has been compiled.
-        Generation.compile(
-                directory.resolve("original"),
-                "Delivery",
-                "@KafkaEvent(byName = true, typeId = false) public record Delivery(Place place) { public record Place(String city) {} }",
-                "-Awirecord.export=" + directory);
-        Class<?> copy = Generation.compile(
-                directory.resolve("copy"),
-                "Copy",
-                "@KafkaEvent(byName = true, copyOf = \"Delivery.json\") public record Copy" + body,
-                "-Awirecord.schemas=" + directory);
-        configs.remove("wirecord.value.topics");
-        configs.put("wirecord.value.class", copy);
-
-        try (CapturedLog log = new CapturedLog(WirecordSerde.class)) {
-            byte[] stored = WirecordSerializer.of(Delivery.class)
-                    .serialize("deliveries", new Delivery("17", new Delivery.Place("Main Street", "Oslo")));
-            WirecordSerializer<Object> unused = serializer();
-            Object value = deserializer().deserialize("deliveries", stored);
-            assertEquals(List.of(), log.lines());
-
-            byte[] deadLetter = unused.serialize("deliveries-dlt", typed(), value);
-            serializer().serialize("deliveries-dlt", typed(), value);
-
-            assertEquals(lossy == null, Arrays.equals(stored, deadLetter));
-            assertEquals(lossy == null ? 0 : 1, log.lines().size(), log.lines()::toString);
-            log.lines().forEach(line -> assertTrue(line.contains("TaggedFields component to " + lossy + ". "), line));
-        }
     }
 
     @Test

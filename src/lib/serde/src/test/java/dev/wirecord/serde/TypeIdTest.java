@@ -129,7 +129,7 @@ class TypeIdTest {
             } else {
                 String error = assertThrows(SerializationException.class, () -> read(reader, bytes))
                         .getMessage();
-                assertTrue(error.matches(".*another event.*right topic.*`typeId = false`.*`copyOf`.*"), error);
+                assertTrue(error.matches(".*another event.*right topic.*`name`.*`copyOf`.*`typeId = false`.*"), error);
             }
         }));
     }

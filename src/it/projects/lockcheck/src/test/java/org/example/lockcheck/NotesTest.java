@@ -52,7 +52,7 @@ class NotesTest {
     @Test
     void eachCommitOfAChainHasTheNotesOfItsAuthorAndThePullRequestHasAll() throws Exception {
         List<String> all = new ArrayList<>();
-        all.addAll(editAndCompare("Sale", "String city", "\n    String town", "[LockRenamed]"));
+        all.addAll(editAndCompare("Sale", "String city", "\n    java.time.DayOfWeek city", "[LockMeaning]"));
         all.addAll(editAndCompare("Refund", "int cents", "Integer cents", "[LockMeaning]"));
         all.addAll(editAndCompare("Refund", ", TaggedFields unknown", "", "[TaggedFieldsRemoved]"));
 
@@ -67,7 +67,8 @@ class NotesTest {
     void theEditsOfAnotherModuleAreNamedAndListedOnce() throws Exception {
         write("common", "Customer", "record Customer(String phone) {}");
         write("common", "Status", "enum Status { OPEN, PAID }");
-        // The error for the new constant advises this line.
+        // The errors for the new name and the new constant advise these lines.
+        shop.replace("events/wire.lock", " Email ", " Phone ");
         for (String lock : List.of("api/wire.lock", "events/wire.lock")) {
             shop.write(lock, shop.read(lock).replaceFirst("( +)\"OPEN\"\n", "$0$1\"PAID\"\n"));
         }
@@ -78,7 +79,7 @@ class NotesTest {
         assertEquals(
                 List.of(
                         "api/src/main/java/api/Receipt.java:2: [LockNameNew] PAID is",
-                        "events/wire.lock:1: [LockRenamed] common.Customer: Field",
+                        "events/wire.lock:1: [LockFieldName] common.Customer: phone",
                         "events/src/main/java/events/Sale.java:2: [TaggedFieldsRemoved] Customer was"),
                 Page.matches("(?m)^(\\S+ \\S+ \\S+ \\S+)", String.join("\n", notes)));
         assertTrue(
