@@ -80,7 +80,7 @@ record TypedRecords(RecordContents declared, Function<String, Optional<MessageSc
         if (header == null) {
             return declared;
         }
-        String name = TypeHeaders.name(null, copy(header));
+        String name = new String(copy(header), StandardCharsets.UTF_8);
         OptionalInt id = TypeHeaders.idOf(value == null ? null : copy(value));
         MessageSchema schema = valueSchema();
         if (schema == null && TypeHeaders.isCopied(name, id)) {
