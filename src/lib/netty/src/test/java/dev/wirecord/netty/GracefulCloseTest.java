@@ -67,10 +67,10 @@ class GracefulCloseTest extends SocketFixture {
     private static final Frames FRAMES = new Frames(CodecRegistry.load());
     private static final byte[] CLOSE_NOTICE = HexFormat.of().parseHex("ff5743");
 
-    @KafkaMessage(apiKey = 10_041, type = MessageType.REQUEST, versions = "0")
+    @KafkaMessage(apiKey = 10_041, type = MessageType.REQUEST, versions = "0", flexible = "none")
     record ReadRequest(int size) implements KafkaRequest<ReadResponse> {}
 
-    @KafkaMessage(apiKey = 10_041, type = MessageType.RESPONSE, versions = "0")
+    @KafkaMessage(apiKey = 10_041, type = MessageType.RESPONSE, versions = "0", flexible = "none")
     record ReadResponse(ByteBuffer data) {}
 
     private final AtomicInteger started = new AtomicInteger();
