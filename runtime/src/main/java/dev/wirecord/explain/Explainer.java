@@ -3,6 +3,7 @@ package dev.wirecord.explain;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.frame.CancelApi;
 import dev.wirecord.frame.HeaderVersions;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
@@ -150,8 +151,10 @@ public final class Explainer {
     }
 
     private MessageTree responseAt(ByteBuffer bytes, int apiKey, int version) {
-        MessageSchema schema =
-                settings.registry().response(apiKey, version).codec().schema();
+        MessageSchema schema = CancelApi.registryFor(apiKey, settings.registry())
+                .response(apiKey, version)
+                .codec()
+                .schema();
         return FrameExplanation.ofFrame(settings, bytes).response(schema, version);
     }
 

@@ -5,6 +5,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnknownApiException;
 import dev.wirecord.error.UnsupportedVersionException;
+import dev.wirecord.frame.CancelApi;
 import dev.wirecord.frame.FailureFrame;
 import dev.wirecord.frame.FrameBytes;
 import dev.wirecord.frame.HeaderVersions;
@@ -33,7 +34,9 @@ final class FrameExplanation {
     private OpenNode message;
 
     private FrameExplanation(Settings settings, ByteBuffer bytes) {
-        this.registry = settings.registry();
+        this.registry = CancelApi.isRequest(bytes)
+                ? CancelApi.registryFor(CancelApi.KEY, settings.registry())
+                : settings.registry();
         this.limits = settings.limits();
         this.bytes = bytes;
         this.in = ByteReader.of(bytes, settings.profile(), limits);

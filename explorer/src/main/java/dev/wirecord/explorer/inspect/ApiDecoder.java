@@ -12,6 +12,7 @@ import dev.wirecord.explain.FieldValues;
 import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explain.ValueReader;
 import dev.wirecord.explorer.older.OlderKafka;
+import dev.wirecord.frame.CancelApi;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.HeaderVersions;
 import dev.wirecord.frame.RequestHeader;
@@ -46,7 +47,7 @@ public final class ApiDecoder {
         this.version = version;
         Optional<CodecRegistry> older = apiKey < 0 ? Optional.empty() : OlderKafka.with(current, apiKey, version);
         this.isOlder = older.isPresent();
-        this.registry = older.orElse(current);
+        this.registry = older.orElse(CancelApi.registryFor(apiKey, current));
         Optional<Api> api = registry.api(apiKey);
         this.name = api.map(Api::name).orElse("API " + apiKey);
         this.knownVersions = api.flatMap(Api::request).map(CodecEntry::versions);

@@ -1,6 +1,7 @@
 package dev.wirecord.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
@@ -66,6 +67,23 @@ class FilterClosingTest {
             proxy.close();
 
             assertEquals(20, kafka.topic("orders").records().size());
+        }
+    }
+
+    @Test
+    void anInterruptedThreadStillDrainsAcksZero() throws Exception {
+        KafkaProxy proxy = KafkaProxy.to(kafka.address());
+        proxy.on(ProduceRequest.class).delay(Duration.ofHours(1));
+        try (RawClient client = new RawClient(proxy.address())) {
+            client.repeat(20, 3, ACKS_ZERO).send();
+            proxy.verify(MockRequests.TIMEOUT);
+
+            Thread.currentThread().interrupt();
+            proxy.close();
+
+            assertTrue(Thread.interrupted());
+            assertEquals(
+                    20, kafka.topic("orders").await(20, MockRequests.TIMEOUT).size());
         }
     }
 

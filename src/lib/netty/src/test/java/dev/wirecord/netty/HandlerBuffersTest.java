@@ -97,7 +97,7 @@ class HandlerBuffersTest extends KafkaApiFixture {
     }
 
     @Test
-    void onNettyRecordsAreNotCopied() throws IOException {
+    void onNettyOnlyTheRecordsOfARequestAreCopied() throws IOException {
         Records batch = batch(2000);
         Queue<String> direct = new ConcurrentLinkedQueue<>();
         Filter inspect = (request, context, next) -> next.send(request).thenApply(response -> {
@@ -132,7 +132,7 @@ class HandlerBuffersTest extends KafkaApiFixture {
                     request(1).topicData(List.of(topic.build())).build());
             call(client, ApiKeys.FETCH, 12, new FetchRequestBuilder().build());
         }
-        assertEquals(List.of("request", "response " + batch.sizeInBytes()), List.copyOf(direct));
+        assertEquals(List.of("response " + batch.sizeInBytes()), List.copyOf(direct));
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package dev.wirecord.netty;
 
+import dev.wirecord.net.KafkaConnection;
+import dev.wirecord.net.KafkaConnectionBuilder;
 import dev.wirecord.net.KafkaServer;
 import dev.wirecord.net.KafkaServerBuilder;
 import dev.wirecord.net.filter.Filter;
@@ -41,6 +43,14 @@ abstract class ServiceFixture extends SocketFixture {
         KafkaServerBuilder builder = KafkaServer.service().filterTimeout(timeout);
         filters.forEach(builder::filter);
         return start(builder);
+    }
+
+    static String address(InetSocketAddress server) {
+        return server.getHostString() + ":" + server.getPort();
+    }
+
+    static KafkaConnectionBuilder to(InetSocketAddress server) {
+        return KafkaConnection.to(address(server));
     }
 
     InetSocketAddress start(KafkaServerBuilder builder) {

@@ -6,6 +6,7 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.conversation.CallFailedException;
 import dev.wirecord.conversation.RequestId;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.frame.CancelApi;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
@@ -45,6 +46,7 @@ final class FrameChecks {
         this.registry = registry;
         frames = new Frames(registry, ReadProfile.STRICT, ReadLimits.DEFAULT).withViews();
         apiKeys.set(0, MAX_API_KEY + 1);
+        apiKeys.set(CancelApi.KEY);
         for (Api api : registry.apis()) {
             apiKeys.set(api.apiKey());
         }

@@ -26,7 +26,7 @@ public record RequestMetrics(
         NO_RESPONSE,
         /** A filter or handler failed, or the request could not be decoded. The client got an error or was disconnected. */
         FAILED,
-        /** The filters exceeded their timeout. The client was disconnected or, for a few APIs, got REQUEST_TIMED_OUT. */
+        /** The filters exceeded their timeout, or a handler stopped because its call was cancelled. The client was disconnected or, for a few APIs, got REQUEST_TIMED_OUT. */
         TIMED_OUT,
         /** The connection closed instead of a response. */
         DISCONNECTED

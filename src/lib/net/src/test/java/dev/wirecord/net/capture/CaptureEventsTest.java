@@ -44,6 +44,21 @@ class CaptureEventsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1100, 1100, true", "1100, 22339, true", "12, 1100, false", "1100, 12, false"})
+    void onlyCustomCallsOvertakeEachOther(int earlierKey, int laterKey, boolean canOvertake) {
+        Listing listing = Listing.of(new TcpScript()
+                .connect(0)
+                .send(CLIENT, 1, TestFrames.request(earlierKey, 0, 1, "app", new byte[8]))
+                .send(CLIENT, 2, TestFrames.request(laterKey, 0, 2, "app", new byte[8]))
+                .send(BROKER, 3, heartbeatResponse(2))
+                .send(BROKER, 4, heartbeatResponse(1)));
+
+        assertEquals(
+                canOvertake ? List.of("2 in 1 ms", "1 in 3 ms") : List.of("1 RESPONSE_MISSING", "2 in 1 ms"),
+                listing.lines().subList(0, 2));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "1, 20, RESET_BY_BROKER",
         "0, 20, RESET_BY_CLIENT",

@@ -69,6 +69,7 @@ public final class Reauthenticator implements InFlightRequests.WriteGate {
             throws IOException, InterruptedException {
         boolean isDue = false;
         while (true) {
+            inFlight.writeCancellations();
             // Read before the clock, which then has the throttle time of every confirmed request.
             UnconfirmedRequests.Counts counts = unconfirmed.counts();
             long left = session.lifetimeNanos() - (System.nanoTime() - session.start()) - clock.remainingPause();

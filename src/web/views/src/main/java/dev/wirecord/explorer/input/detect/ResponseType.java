@@ -7,6 +7,7 @@ import dev.wirecord.explain.MessageTree;
 import dev.wirecord.explorer.input.MessageSequence;
 import dev.wirecord.explorer.input.Recognition;
 import dev.wirecord.explorer.older.OlderKafka;
+import dev.wirecord.frame.CancelApi;
 import dev.wirecord.io.BigEndian;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class ResponseType {
 
     ResponseType(CodecRegistry current, MessageSequence.Explainers explainers, RequestId request, boolean isExpected) {
         Optional<CodecRegistry> older = OlderKafka.with(current, request.apiKey(), request.apiVersion());
-        this.registry = older.orElse(current);
+        this.registry = older.orElse(CancelApi.registryFor(request.apiKey(), current));
         this.isOlder = older.isPresent();
         this.explainers = explainers;
         this.request = request;
