@@ -1,5 +1,6 @@
 package dev.wirecord.net;
 
+import dev.wirecord.net.internal.Daemons;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -32,17 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ThreadLimitTest {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
-
-    /** How many more threads the current thread may create. The constructor of each new thread calls {@code childValue}. */
-    private static final InheritableThreadLocal<AtomicInteger> REMAINING = new InheritableThreadLocal<>() {
-        @Override
-        protected AtomicInteger childValue(AtomicInteger remaining) {
-            if (remaining.decrementAndGet() < 0) {
-                throw new OutOfMemoryError("injected thread limit");
-            }
-            return new AtomicInteger(Integer.MAX_VALUE);
-        }
-    };
 
     /** A connection starts threads for the DNS lookup, for writing, for reading and for the request timeout. */
     @ParameterizedTest
@@ -156,14 +146,19 @@ class ThreadLimitTest {
     }
 
     private static void withThreadLimit(int limit, Runnable action) {
-        REMAINING.set(new AtomicInteger(limit));
+        AtomicInteger remaining = new AtomicInteger(limit);
+        Daemons.BEFORE_CREATION.set(() -> {
+            if (remaining.decrementAndGet() < 0) {
+                throw new OutOfMemoryError("injected thread limit");
+            }
+        });
         try {
             action.run();
         } catch (OutOfMemoryError e) {
             // JUnit would abort all tests.
             throw new AssertionError(e);
         } finally {
-            REMAINING.remove();
+            Daemons.BEFORE_CREATION.remove();
         }
     }
 }

@@ -16,12 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class TimeoutThreadsTest {
 
-    /** A thread that has set this cannot create another, because the constructor of a thread calls {@code childValue}. */
-    private static final InheritableThreadLocal<Boolean> THREAD_LIMIT = new InheritableThreadLocal<>() {
-        @Override
-        protected Boolean childValue(Boolean parent) {
-            throw new OutOfMemoryError("injected thread limit");
-        }
+    private static final Runnable THREAD_LIMIT = () -> {
+        throw new OutOfMemoryError("injected thread limit");
     };
 
     private final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
@@ -84,7 +80,7 @@ class TimeoutThreadsTest {
     void theTimerThreadRunsQueuedTasksIfThePoolCannotGrow() throws Exception {
         block(64);
         Executor timer = CompletableFuture.delayedExecutor(0, MILLISECONDS, Runnable::run);
-        CompletableFuture.runAsync(() -> THREAD_LIMIT.set(true), timer).get(60, SECONDS);
+        CompletableFuture.runAsync(() -> Daemons.BEFORE_CREATION.set(THREAD_LIMIT), timer).get(60, SECONDS);
         try {
             Thread timerThread =
                     CompletableFuture.supplyAsync(Thread::currentThread, timer).get(60, SECONDS);
@@ -96,7 +92,7 @@ class TimeoutThreadsTest {
                             .get(60, SECONDS)
                             .equals(timerThread));
         } finally {
-            CompletableFuture.runAsync(THREAD_LIMIT::remove, timer).get(60, SECONDS);
+            CompletableFuture.runAsync(Daemons.BEFORE_CREATION::remove, timer).get(60, SECONDS);
         }
     }
 
