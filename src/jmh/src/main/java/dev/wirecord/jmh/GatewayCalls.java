@@ -1,5 +1,6 @@
 package dev.wirecord.jmh;
 
+import dev.wirecord.jmh.service.Handler;
 import dev.wirecord.jmh.service.QuoteService;
 import dev.wirecord.jmh.service.Route;
 import dev.wirecord.jmh.service.WirecordQuotes;
@@ -33,8 +34,8 @@ public class GatewayCalls {
 
     @Setup
     public void setUp() {
-        gateway = new WirecordQuotes(HANDLER_MS, route);
-        direct = new WirecordQuotes(HANDLER_MS, Route.DIRECT);
+        gateway = new WirecordQuotes(Handler.asynchronous(HANDLER_MS), route);
+        direct = new WirecordQuotes(Handler.asynchronous(HANDLER_MS), Route.DIRECT);
     }
 
     @TearDown

@@ -1,6 +1,7 @@
 package dev.wirecord.jmh;
 
 import dev.wirecord.jmh.service.GrpcQuotes;
+import dev.wirecord.jmh.service.Handler;
 import dev.wirecord.jmh.service.QuoteService;
 import dev.wirecord.jmh.service.Route;
 import dev.wirecord.jmh.service.WirecordQuotes;
@@ -25,6 +26,7 @@ public class ServiceCalls {
     private static final int IN_FLIGHT = 100;
     private static final int IMMEDIATE_CALLS = 2000;
     private static final int SLOW_CALLS = 200;
+    private static final int BACKGROUND_CALLS = 10;
 
     /** The JIT shares the cores with client and server, and needs several seconds for either side. */
     private static final int WARMUP_TURNS = 250;
@@ -38,14 +40,18 @@ public class ServiceCalls {
         QuoteService ours;
         QuoteService grpc;
 
-        int delayMs() {
-            return 0;
+        Handler handler() {
+            return Handler.asynchronous(0);
         }
+
+        void startBackgroundCalls(QuoteService service) {}
 
         @Setup
         public void setUp() throws IOException {
-            ours = new WirecordQuotes(delayMs(), Route.DIRECT);
-            grpc = new GrpcQuotes(delayMs());
+            ours = new WirecordQuotes(handler(), Route.DIRECT);
+            grpc = new GrpcQuotes(handler());
+            startBackgroundCalls(ours);
+            startBackgroundCalls(grpc);
         }
 
         @TearDown
@@ -59,8 +65,33 @@ public class ServiceCalls {
     @State(Scope.Thread)
     public static class Slow extends Immediate {
         @Override
-        int delayMs() {
-            return 50;
+        Handler handler() {
+            return Handler.asynchronous(50);
+        }
+    }
+
+    /** Both services, with a handler that blocks for 1 ms on a virtual thread. */
+    @State(Scope.Thread)
+    public static class Blocking extends Immediate {
+        @Override
+        Handler handler() {
+            return Handler.blocking(1);
+        }
+    }
+
+    /** Both services, with a handler on virtual threads, and ten calls of 500 ms always in flight on the measured connection. */
+    @State(Scope.Thread)
+    public static class AmongSlow extends Immediate {
+        @Override
+        Handler handler() {
+            return Handler.blocking(0);
+        }
+
+        @Override
+        void startBackgroundCalls(QuoteService service) {
+            for (int i = 0; i < BACKGROUND_CALLS; i++) {
+                service.keepSlowCallInFlight();
+            }
         }
     }
 
@@ -90,6 +121,32 @@ public class ServiceCalls {
     @Warmup(iterations = SLOW_WARMUP_TURNS)
     public long slowBaseline(Slow state) throws InterruptedException {
         return state.grpc.callMany(SLOW_CALLS, IN_FLIGHT);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(IMMEDIATE_CALLS)
+    @Warmup(iterations = WARMUP_TURNS)
+    public long blockingOurs(Blocking state) throws InterruptedException {
+        return state.ours.callMany(IMMEDIATE_CALLS, IN_FLIGHT);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(IMMEDIATE_CALLS)
+    @Warmup(iterations = WARMUP_TURNS)
+    public long blockingBaseline(Blocking state) throws InterruptedException {
+        return state.grpc.callMany(IMMEDIATE_CALLS, IN_FLIGHT);
+    }
+
+    @Benchmark
+    @Warmup(iterations = WARMUP_TURNS)
+    public long amongSlowOurs(AmongSlow state) {
+        return state.ours.callOnce();
+    }
+
+    @Benchmark
+    @Warmup(iterations = WARMUP_TURNS)
+    public long amongSlowBaseline(AmongSlow state) {
+        return state.grpc.callOnce();
     }
 
     @Benchmark

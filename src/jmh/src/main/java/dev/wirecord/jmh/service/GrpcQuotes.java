@@ -16,11 +16,12 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.Executors;
 import java.util.function.LongConsumer;
 
 /**
  * The service with grpc-java, through the calls that its generated stubs make. Both sides use the direct executor, so that
- * handlers and callbacks run on the I/O threads, as they do with Wirecord.
+ * handlers and callbacks run on the I/O threads, as they do with Wirecord. A blocking handler gets a virtual thread for each call.
  */
 public final class GrpcQuotes extends QuoteService {
 
@@ -35,14 +36,17 @@ public final class GrpcQuotes extends QuoteService {
     private final Server server;
     private final ManagedChannel channel;
 
-    /** Starts a server whose handler responds after a delay, and connects to it. */
-    public GrpcQuotes(int delayMs) throws IOException {
-        super(delayMs);
+    /** Starts a server with a handler, and connects to it. */
+    public GrpcQuotes(Handler handler) throws IOException {
+        super(handler);
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        server = NettyServerBuilder.forAddress(new InetSocketAddress(loopback, 0))
-                .directExecutor()
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(new InetSocketAddress(loopback, 0));
+        server = (handler.blocks()
+                        ? builder.executor(Executors.newVirtualThreadPerTaskExecutor())
+                        : builder.directExecutor())
                 .addService(ServerServiceDefinition.builder("service.Quotes")
-                        .addMethod(QUOTE, ServerCalls.asyncUnaryCall(this::quote))
+                        .addMethod(
+                                QUOTE, ServerCalls.asyncUnaryCall(handler.blocks() ? this::quoteBlocking : this::quote))
                         .build())
                 .build()
                 .start();
@@ -52,6 +56,11 @@ public final class GrpcQuotes extends QuoteService {
                 // Wirecord does not retry either.
                 .disableRetry()
                 .build();
+    }
+
+    private void quoteBlocking(QuoteRequest request, StreamObserver<QuoteResponse> responses) {
+        block(request.getCustomer());
+        quote(request, responses);
     }
 
     private void quote(QuoteRequest request, StreamObserver<QuoteResponse> responses) {
