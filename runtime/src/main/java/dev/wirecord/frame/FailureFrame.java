@@ -1,5 +1,6 @@
 package dev.wirecord.frame;
 
+import dev.wirecord.io.Input;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.wirecord.conversation.CallFailedException;
@@ -100,6 +101,15 @@ public record FailureFrame(short code, @Nullable String message, int bodySize) {
         return inBody == null || markSize < Short.BYTES
                 ? Optional.empty()
                 : of(inBody, in.readByteBuffer(markSize), size - markSize - END.length);
+    }
+
+    /** Returns whether a body has the last bytes of a mark, without consuming anything. */
+    static boolean mayEndWithMark(Input body) {
+        if (body.remaining() < END.length) {
+            return false;
+        }
+        int at = body.take(0) + body.remaining() - END.length;
+        return body.getInt8(at + 2) == END[2] && body.getInt8(at + 1) == END[1] && body.getInt8(at) == END[0];
     }
 
     private static boolean endsWithMark(ByteReader end) {
