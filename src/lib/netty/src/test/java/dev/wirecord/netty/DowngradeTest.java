@@ -1,5 +1,10 @@
 package dev.wirecord.netty;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import dev.wirecord.error.UnsupportedVersionException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -18,11 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each test uses its own API, because a warning is logged only once in a JVM. */
-class DowngradeWarningTest {
-
-    @RegisterExtension
-    final CapturedWarnings warnings = new CapturedWarnings("dev.wirecord.net.internal.client.DowngradeWarning");
+/** A request needs an older version than the highest common one. */
+class DowngradeTest {
 
     @KafkaMessage(type = MessageType.REQUEST, apiKey = 1820, versions = "0-2", flexible = "0+")
     record EndedEarlyRequest(
@@ -35,7 +37,7 @@ class DowngradeWarningTest {
             @KafkaField(versions = "2+", ignorable = true) int reserved) {}
 
     @Test
-    void warnsOnceIfAnEndedRequestFieldCostsResponseFields() {
+    void anIgnorableResponseFieldReadsAsItsDefault() {
         Filter handler = Filter.serve(
                 EndedEarlyRequest.class,
                 (request, context) -> completedFuture(new EndedEarlyResponse(KafkaError.NONE, 12, 7)));
@@ -43,11 +45,6 @@ class DowngradeWarningTest {
         assertEquals(0, call(handler, new EndedEarlyRequest("front")).reserved());
         assertEquals(0, call(handler, new EndedEarlyRequest("back")).reserved());
         assertEquals(7, call(handler, new EndedEarlyRequest("")).reserved());
-        assertEquals(
-                List.of("EndedEarlyRequest is sent in version 1, although the server supports version 2, which cannot"
-                        + " carry till. These response fields therefore read as their defaults: reserved. Stop setting"
-                        + " such a request field, but only once no server reads it."),
-                warnings.messages());
     }
 
     @KafkaMessage(type = MessageType.REQUEST, apiKey = 1821, versions = "0-2", flexible = "0+")
@@ -84,13 +81,11 @@ class DowngradeWarningTest {
         assertEquals(12, call(ignoring, withoutTill).available());
         // Step 3: version 2 ends it.
         assertEquals(complete, call(ended, withoutTill));
-        assertEquals(List.of(), warnings.messages());
     }
 
     record Query(@KafkaField(nullable = "0") @Nullable String note) {}
 
-    record Count(
-            @KafkaField(versions = "1+", ignorable = true) int reserved) {}
+    record Count(@KafkaField(versions = "1+", ignorable = false) int reserved) {}
 
     @KafkaMessage(type = MessageType.REQUEST, apiKey = 1822, versions = "0-1", flexible = "0+")
     record NullNoteRequest(List<Query> queries) implements KafkaRequest<NullNoteResponse> {}
@@ -99,19 +94,27 @@ class DowngradeWarningTest {
     record NullNoteResponse(List<Count> counts) {}
 
     @Test
-    void namesNestedFieldsAndNullValues() {
-        Filter handler = Filter.serve(
-                NullNoteRequest.class,
-                (request, context) -> completedFuture(new NullNoteResponse(List.of(new Count(7)))));
+    void isNotSentIfTheResponseCannotCarryAFieldThatIsNotIgnorable() {
+        AtomicInteger runs = new AtomicInteger();
+        Filter handler = Filter.serveBlocking(NullNoteRequest.class, (request, context) -> new NullNoteResponse(List.of(new Count(runs.incrementAndGet()))));
+
+        CompletionException failure = assertThrows(CompletionException.class, () -> call(handler, new NullNoteRequest(List.of(new Query(null)))));
 
         assertEquals(
-                List.of(new Count(0)),
-                call(handler, new NullNoteRequest(List.of(new Query(null)))).counts());
-        assertEquals(
-                List.of("NullNoteRequest is sent in version 0, although the server supports version 1, which cannot"
-                        + " carry null in queries.note. These response fields therefore read as their defaults:"
-                        + " counts.reserved."),
-                warnings.messages());
+                "NullNoteRequest was not sent. It needs version 0 for null in queries.note, but the response in that"
+                        + " version cannot carry these fields, which are not ignorable: counts.reserved. Once no server reads"
+                        + " that request value, stop setting it. Only if clients act correctly without those fields, declare"
+                        + " them with ignorable = true.",
+                assertInstanceOf(UnsupportedVersionException.class, failure.getCause()).getMessage());
+        assertEquals(List.of(new Count(1)), call(handler, new NullNoteRequest(List.of(new Query("note")))).counts());
+    }
+
+    @Test
+    void isSentToAServerThatHasOnlyTheOlderVersion() {
+        NullNoteResponse response = new NullNoteResponse(List.of(new Count(0)));
+        Filter old = Filter.serve(NullNoteRequest.class, 0, 0, (request, context) -> completedFuture(response));
+
+        assertEquals(response, call(old, new NullNoteRequest(List.of(new Query(null)))));
     }
 
     @KafkaMessage(type = MessageType.REQUEST, apiKey = 1823, versions = "0-1", flexible = "0+")
@@ -122,17 +125,16 @@ class DowngradeWarningTest {
     record LosslessResponse(int version) {}
 
     @Test
-    void isSilentIfTheResponseLosesNoField() {
+    void isSentIfTheResponseLosesNoField() {
         Filter handler = Filter.serve(
                 LosslessRequest.class,
                 (request, context) -> completedFuture(new LosslessResponse(context.apiVersion())));
 
         assertEquals(0, call(handler, new LosslessRequest("front")).version());
-        assertEquals(List.of(), warnings.messages());
     }
 
     @Test
-    void isSilentForKafkasApis() {
+    void isSentForKafkasApis() {
         Filter handler = Filter.serve(
                 FindCoordinatorRequest.class, (request, context) -> context.reject(KafkaError.NOT_COORDINATOR));
 
@@ -141,7 +143,6 @@ class DowngradeWarningTest {
                 KafkaError.NOT_COORDINATOR.code(),
                 call(handler, new FindCoordinatorRequestBuilder().key("group").build())
                         .errorCode());
-        assertEquals(List.of(), warnings.messages());
     }
 
     private static <R> R call(Filter handler, KafkaRequest<R> request) {
