@@ -1,6 +1,5 @@
 package dev.wirecord.frame;
 
-import dev.wirecord.io.Input;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.wirecord.conversation.CallFailedException;
@@ -8,6 +7,7 @@ import dev.wirecord.conversation.KafkaError;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.io.ByteReader;
 import dev.wirecord.io.ByteWriter;
+import dev.wirecord.io.Input;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.schema.MessageSchema;

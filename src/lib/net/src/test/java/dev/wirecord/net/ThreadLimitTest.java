@@ -1,6 +1,5 @@
 package dev.wirecord.net;
 
-import dev.wirecord.net.internal.Daemons;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,6 +13,7 @@ import dev.wirecord.conversation.ApiKeys;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.filter.Filter;
+import dev.wirecord.net.internal.Daemons;
 import dev.wirecord.net.internal.TimeoutThreads;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,27 +1,26 @@
 package dev.wirecord.netty;
 
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import dev.wirecord.error.UnsupportedVersionException;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.annotation.KafkaField;
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.conversation.KafkaError;
+import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.kafka.FindCoordinatorRequest;
 import dev.wirecord.kafka.FindCoordinatorRequestBuilder;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaServer;
 import dev.wirecord.net.filter.Filter;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A request needs an older version than the highest common one. */
 class DowngradeTest {
@@ -85,7 +84,8 @@ class DowngradeTest {
 
     record Query(@KafkaField(nullable = "0") @Nullable String note) {}
 
-    record Count(@KafkaField(versions = "1+", ignorable = false) int reserved) {}
+    record Count(
+            @KafkaField(versions = "1+", ignorable = false) int reserved) {}
 
     @KafkaMessage(type = MessageType.REQUEST, apiKey = 1822, versions = "0-1", flexible = "0+")
     record NullNoteRequest(List<Query> queries) implements KafkaRequest<NullNoteResponse> {}
@@ -96,17 +96,23 @@ class DowngradeTest {
     @Test
     void isNotSentIfTheResponseCannotCarryAFieldThatIsNotIgnorable() {
         AtomicInteger runs = new AtomicInteger();
-        Filter handler = Filter.serveBlocking(NullNoteRequest.class, (request, context) -> new NullNoteResponse(List.of(new Count(runs.incrementAndGet()))));
+        Filter handler = Filter.serveBlocking(
+                NullNoteRequest.class,
+                (request, context) -> new NullNoteResponse(List.of(new Count(runs.incrementAndGet()))));
 
-        CompletionException failure = assertThrows(CompletionException.class, () -> call(handler, new NullNoteRequest(List.of(new Query(null)))));
+        CompletionException failure = assertThrows(
+                CompletionException.class, () -> call(handler, new NullNoteRequest(List.of(new Query(null)))));
 
         assertEquals(
                 "NullNoteRequest was not sent. It needs version 0 for null in queries.note, but the response in that"
                         + " version cannot carry these fields, which are not ignorable: counts.reserved. Once no server reads"
                         + " that request value, stop setting it. Only if clients act correctly without those fields, declare"
                         + " them with ignorable = true.",
-                assertInstanceOf(UnsupportedVersionException.class, failure.getCause()).getMessage());
-        assertEquals(List.of(new Count(1)), call(handler, new NullNoteRequest(List.of(new Query("note")))).counts());
+                assertInstanceOf(UnsupportedVersionException.class, failure.getCause())
+                        .getMessage());
+        assertEquals(
+                List.of(new Count(1)),
+                call(handler, new NullNoteRequest(List.of(new Query("note")))).counts());
     }
 
     @Test

@@ -80,7 +80,8 @@ class TimeoutThreadsTest {
     void theTimerThreadRunsQueuedTasksIfThePoolCannotGrow() throws Exception {
         block(64);
         Executor timer = CompletableFuture.delayedExecutor(0, MILLISECONDS, Runnable::run);
-        CompletableFuture.runAsync(() -> Daemons.BEFORE_CREATION.set(THREAD_LIMIT), timer).get(60, SECONDS);
+        CompletableFuture.runAsync(() -> Daemons.BEFORE_CREATION.set(THREAD_LIMIT), timer)
+                .get(60, SECONDS);
         try {
             Thread timerThread =
                     CompletableFuture.supplyAsync(Thread::currentThread, timer).get(60, SECONDS);

@@ -41,16 +41,22 @@ final class DowngradeCheck {
         if (!Catalog.isCustom(registry, apiKey)) {
             return Optional.empty();
         }
-        List<String> required = fields(registry.response(apiKey), highest, field -> !field.schema().isPresent(version)).stream()
-                .filter(field -> !field.schema().ignorable())
-                .map(FieldPlan::path)
-                .toList();
+        List<String> required =
+                fields(
+                                registry.response(apiKey),
+                                highest,
+                                field -> !field.schema().isPresent(version))
+                        .stream()
+                        .filter(field -> !field.schema().ignorable())
+                        .map(FieldPlan::path)
+                        .toList();
         if (required.isEmpty()) {
             return Optional.empty();
         }
         MessageCodec<?> request = registry.request(apiKey);
         List<String> causes = new ArrayList<>();
-        fields(request, version, field -> !field.schema().isPresent(highest)).forEach(field -> causes.add(field.path()));
+        fields(request, version, field -> !field.schema().isPresent(highest))
+                .forEach(field -> causes.add(field.path()));
         fields(request, version, this::isNoLongerNullable).forEach(field -> causes.add("null in " + field.path()));
         return Optional.of(request.name() + " was not sent. It needs version " + version + " for "
                 + (causes.isEmpty() ? "one of its values" : String.join(" or ", causes))
@@ -60,7 +66,9 @@ final class DowngradeCheck {
     }
 
     private boolean isNoLongerNullable(FieldPlan field) {
-        return field.isNullable() && field.schema().isPresent(highest) && !field.schema().isNullable(highest);
+        return field.isNullable()
+                && field.schema().isPresent(highest)
+                && !field.schema().isNullable(highest);
     }
 
     /** Returns the outermost fields of a version that match a condition. */
