@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.testing.compile.JavaFileObjects;
-import dev.wirecord.codec.CodecEntry;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.processor.compilation.ClassOutput;
 import dev.wirecord.processor.fixture.JavacErrors;
@@ -61,7 +60,7 @@ class PartialBuildsTest {
 
     @Test
     void aCleanBuildAcceptsTheKeyOfAnExcludedOriginal() throws IOException {
-        assertTrue(app.compile(request("AddRequest", 1001)).contains("[ApiKeyTaken]"));
+        assertTrue(app.compile(write("AddRequest", renamed("AddRequest"))).contains("[ApiKeyTaken]"));
 
         app = workspace(Files.createDirectory(root.resolve("clean")))
                 .withOption("-Awirecord.lock=" + root.resolve("wire.lock"));
@@ -74,7 +73,7 @@ class PartialBuildsTest {
     void onlyAFileThatMavenHasExcludedBeforeReplacesTheOriginal() throws IOException {
         assertTrue(app.compile(backdate(request("AddRequest", 1001))).contains("[ApiKeyTaken]"));
         app.withOption("-sourcepath").withOption(root.resolve("src").toString());
-        assertTrue(app.compile(request("AddRequest", 1001)).contains("[ApiKeyTaken]"));
+        assertTrue(app.compile(write("AddRequest", renamed("AddRequest"))).contains("[ApiKeyTaken]"));
 
         assertRenamed(app.compile(backdate(source("AddRequest"))));
 
@@ -85,7 +84,7 @@ class PartialBuildsTest {
     void aRenameWithinAFileKeepsTheKeyOverCachedClasses() throws IOException {
         app.withOption("-Xlint:-auxiliaryclass");
 
-        assertRenamed(app.compile(backdate(write("GetRequest", declaration("FindRequest", 1001)))));
+        assertRenamed(app.compile(backdate(write("GetRequest", renamed("FindRequest")))));
 
         assertRegistry("FindRequest", "PutRequest");
     }
@@ -93,7 +92,8 @@ class PartialBuildsTest {
     @Test
     void aRequestThatIsCommentedOutGivesUpItsKey() throws IOException {
         assertRenamed(app.compile(
-                write("GetRequest", "// " + declaration("GetRequest", 1001)), request("FindRequest", 1001)));
+                write("GetRequest", "// " + declaration("GetRequest", 1001)),
+                write("FindRequest", renamed("FindRequest"))));
 
         assertRegistry("FindRequest", "PutRequest");
     }
@@ -435,7 +435,8 @@ class PartialBuildsTest {
         assertEquals(
                 List.of(names),
                 CodecRegistry.load(app.classLoader()).entries().stream()
-                        .map(CodecEntry::name)
+                        .map(entry ->
+                                entry.recordName().substring(entry.recordName().lastIndexOf('.') + 1))
                         .sorted()
                         .toList());
     }
@@ -463,6 +464,11 @@ class PartialBuildsTest {
     private static String declaration(String name, int apiKey) {
         return "@KafkaMessage(apiKey = %d, type = MessageType.REQUEST, versions = \"0\", flexible = \"none\") record %s(int id) {}"
                 .formatted(apiKey, name);
+    }
+
+    /** Declares GetRequest with another class name. */
+    private static String renamed(String name) {
+        return declaration(name, 1001).replace("apiKey", "name = \"GetRequest\", apiKey");
     }
 
     private Path request(String name, int apiKey) throws IOException {

@@ -16,6 +16,7 @@ import java.util.List;
  * @param format the format whose {@link JavaFacts} the block has; it gets the others when its record is next compiled
  * @param keepsTags whether a release has kept the unknown tags of the message's body
  * @param typeId the type id that stored values may have
+ * @param statedName the {@linkplain RequestNames name of a request} if it differs from its record's, and otherwise empty
  * @param fields its fields
  */
 record LockedMessage(
@@ -26,6 +27,7 @@ record LockedMessage(
         int format,
         boolean keepsTags,
         LockedTypeId typeId,
+        String statedName,
         List<LockedField> fields) {
 
     /** The {@code api} of a {@code @KafkaEvent}. */
@@ -116,19 +118,24 @@ record LockedMessage(
                 earlier,
                 keepsTags && earlier >= 2,
                 typeId,
+                statedName,
                 LockedField.withFacts(fields, facts -> facts.inFormat(earlier)));
     }
 
     LockedMessage withFields(List<LockedField> newFields) {
-        return new LockedMessage(record, api, versions, flexible, format, keepsTags, typeId, newFields);
+        return new LockedMessage(record, api, versions, flexible, format, keepsTags, typeId, statedName, newFields);
     }
 
     LockedMessage withTypeId(LockedTypeId id) {
-        return new LockedMessage(record, api, versions, flexible, format, keepsTags, id, fields);
+        return new LockedMessage(record, api, versions, flexible, format, keepsTags, id, statedName, fields);
     }
 
     LockedMessage withRecord(String name) {
-        return new LockedMessage(name, api, versions, flexible, format, keepsTags, typeId, fields);
+        return new LockedMessage(name, api, versions, flexible, format, keepsTags, typeId, statedName, fields);
+    }
+
+    LockedMessage withStatedName(String name) {
+        return new LockedMessage(record, api, versions, flexible, format, keepsTags, typeId, name, fields);
     }
 
     /** Returns whether the message has this block's key. The keys of log records are scoped by package. */

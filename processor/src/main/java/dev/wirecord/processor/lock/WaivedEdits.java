@@ -44,6 +44,7 @@ final class WaivedEdits {
                 earlier.format(),
                 earlier.keepsTags(),
                 later.typeId(),
+                earlier.statedName(),
                 applyToStruct(earlier.fields(), later.fields(), now.record()));
     }
 

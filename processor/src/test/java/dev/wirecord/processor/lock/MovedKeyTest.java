@@ -38,12 +38,17 @@ class MovedKeyTest extends LockFixture {
         assertRejected("[LockFieldChanged]", clean(), PLAIN, changed);
         assertRejected("[LockFieldChanged]", clean(), changed);
         assertRejected("[LockFieldChanged]", incremental, changed);
+        boolean isRequest = type.equals("REQUEST");
+        String attributes = isRequest ? type + ", name = \"PayRequest\"" : type;
         assertNotes(
                 renamed("shop.PayRequest", "shop.WireRequest"),
                 clean(),
                 PLAIN,
-                keyed("shop.WireRequest", type, 7, "int cents"));
-        assertEquals(before.replace("PayRequest", "WireRequest"), lockText());
+                keyed("shop.WireRequest", attributes, 7, "int cents"));
+        assertEquals(
+                before.replace("PayRequest", "WireRequest")
+                        .replace("flexible none", isRequest ? "flexible none, name PayRequest" : "flexible none"),
+                lockText());
     }
 
     @Test

@@ -30,6 +30,9 @@ final class Refactorings {
     private final SortedMap<String, Integer> requests = new TreeMap<>();
 
     private final SortedMap<String, Integer> moved = new TreeMap<>();
+    /** The message names of the renamed requests, by API key, which the lock requires them to keep. */
+    private final SortedMap<Integer, String> keptNames = new TreeMap<>();
+
     private final List<String> removed = new ArrayList<>();
     private final List<String> addressComponents = new ArrayList<>(List.of("String street", "String city"));
     private String used = "Object";
@@ -58,7 +61,11 @@ final class Refactorings {
                 copy = newName();
                 requests.put(copy, requests.get(name));
             }
-            case RENAME -> requests.put(newName(), requests.remove(name));
+            case RENAME -> {
+                int key = requests.remove(name);
+                keptNames.putIfAbsent(key, name.substring(name.lastIndexOf('.') + 1));
+                requests.put(newName(), key);
+            }
             case MOVE_TO_PACKAGE -> requests.put("moved." + name, requests.remove(name));
             case MOVE_TO_MODULE -> {
                 moved.put(name, remove(name));
@@ -104,11 +111,12 @@ final class Refactorings {
         return new Project(files).with(Project.LOCK, rest);
     }
 
-    private static Map<String, String> request(String module, String name, int key) {
+    private Map<String, String> request(String module, String name, int key) {
+        String stated = keptNames.containsKey(key) ? ", name = \"" + keptNames.get(key) + '"' : "";
         return source(
                 module,
                 name,
-                "@KafkaMessage(apiKey = " + key
+                "@KafkaMessage(apiKey = " + key + stated
                         + ", type = MessageType.REQUEST, versions = \"0\") public record #(int id) {}");
     }
 
