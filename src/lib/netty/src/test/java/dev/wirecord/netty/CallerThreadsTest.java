@@ -128,8 +128,9 @@ class CallerThreadsTest extends ServiceFixture {
 
             resumed.complete(true);
             assertTrue(
-                    message.endsWith(
-                            "A callback of JobRequest is blocking the thread that reads responses. Run it with thenApplyAsync."),
+                    String.valueOf(message)
+                            .endsWith(
+                                    "A callback of JobRequest is blocking the thread that reads responses. Run it with thenApplyAsync."),
                     message);
         }
     }

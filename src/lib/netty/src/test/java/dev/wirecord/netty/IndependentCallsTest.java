@@ -17,6 +17,7 @@ import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.kafka.ApiVersionsRequestBuilder;
 import dev.wirecord.kafka.ApiVersionsResponse;
+import dev.wirecord.kafka.ProduceRequestBuilder;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaProxy;
 import dev.wirecord.net.KafkaServer;
@@ -44,6 +45,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -347,6 +349,33 @@ class IndependentCallsTest extends ServiceFixture {
     }
 
     @Test
+    @Tag("slow")
+    void requestsThatTimeOutBehindAFullConnectionAreNeverSent() throws Exception {
+        try (KafkaConnection client =
+                to(service(Host.SERVER)).requestTimeout(Duration.ofSeconds(5)).open()) {
+            for (int id = 1; id <= LIMIT; id++) {
+                var _ = client.send(new JobRequest(id));
+            }
+            byte[] acksZero = new Frames(CodecRegistry.load())
+                    .encodeRequest(
+                            new RequestHeader(ApiKeys.PRODUCE, 9, 0, "test"),
+                            new ProduceRequestBuilder().acks((short) 0).build());
+            var withoutResponse = client.sendFrame(ByteBuffer.wrap(acksZero));
+
+            assertThrows(SocketTimeoutException.class, () -> client.call(new JobRequest(LIMIT + 1)));
+
+            assertInstanceOf(
+                    SocketTimeoutException.class,
+                    assertThrows(ExecutionException.class, withoutResponse::get).getCause());
+            for (int id = 1; id <= LIMIT; id++) {
+                jobs.next().finish();
+            }
+            assertEquals(new JobResponse(Jobs.FAST), client.call(FAST));
+            assertFalse(jobs.hasNext());
+        }
+    }
+
+    @Test
     void aServerThatStopsReadingLosesItsConnection() throws Exception {
         CompletableFuture<JobResponse> resumed = new CompletableFuture<>();
         Filter blocksTheReader =
@@ -354,10 +383,10 @@ class IndependentCallsTest extends ServiceFixture {
         try (KafkaConnection client = to(start(Host.SERVER, List.of(blocksTheReader)))
                 .requestTimeout(Duration.ofMillis(300))
                 .open()) {
-            // The handler is released in any case, and the probe behind the call has no response.
+            // The probe behind the call gets no response either.
             SocketTimeoutException timeout = assertThrows(SocketTimeoutException.class, () -> client.call(FAST));
 
-            assertTrue(timeout.getMessage().contains("did not respond to JobRequest"), timeout.getMessage());
+            assertTrue(timeout.toString().contains("did not respond to JobRequest"), timeout.getMessage());
             assertFalse(client.isOpen());
         } finally {
             resumed.complete(new JobResponse(0));

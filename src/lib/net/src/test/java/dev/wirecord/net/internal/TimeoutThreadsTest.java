@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 
 class TimeoutThreadsTest {
 
-    private static final Runnable THREAD_LIMIT = () -> {
-        throw new OutOfMemoryError("injected thread limit");
-    };
-
     private final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
+
+    private static void failAtThreadLimit() {
+        throw new OutOfMemoryError("injected thread limit");
+    }
 
     @AfterEach
     void unblock() {
@@ -80,7 +80,7 @@ class TimeoutThreadsTest {
     void theTimerThreadRunsQueuedTasksIfThePoolCannotGrow() throws Exception {
         block(64);
         Executor timer = CompletableFuture.delayedExecutor(0, MILLISECONDS, Runnable::run);
-        CompletableFuture.runAsync(() -> Daemons.BEFORE_CREATION.set(THREAD_LIMIT), timer)
+        CompletableFuture.runAsync(() -> Daemons.BEFORE_CREATION.set(TimeoutThreadsTest::failAtThreadLimit), timer)
                 .get(60, SECONDS);
         try {
             Thread timerThread =
