@@ -46,6 +46,17 @@ class RequestNamesTest extends LockFixture {
     }
 
     @Test
+    void aBlockOfAnEarlierReleaseGetsTheNameThatItsRecordMustHaveStated() throws IOException {
+        assertCompiles(clean(), request("Pay", "PayRequest"));
+        Files.writeString(lock(), Files.readString(lock()).replace(", name PayRequest", ""));
+
+        assertCompiles(clean("-Awirecord.lock.mode=check"), request("Pay", "PayRequest"));
+        assertCompiles(clean(), request("Pay", "PayRequest"));
+
+        assertEquals(List.of("shop.Pay" + BLOCK + ", name PayRequest"), blocks());
+    }
+
+    @Test
     void theAdvisedEditOfTheLockAcceptsAnotherName() throws IOException {
         assertCompiles(clean(), request("PayRequest", ""));
         assertRejected(
