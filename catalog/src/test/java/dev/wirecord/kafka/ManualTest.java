@@ -83,7 +83,7 @@ class ManualTest {
                 .build();
 
         for (RecordBatch batch : records) {
-            for (var record : batch.requireValid()) {
+            for (var record : batch) {
                 System.out.println(record.offset() + ": " + record.valueLength() + " bytes");
             }
         }

@@ -46,7 +46,8 @@ final class BatchesWalk {
     private void batch(int index, int start, int end) {
         Records alone = Records.of(insides.slice(start, end))
                 .withLimits(insides.budget().left());
-        RecordBatch batch = alone.iterator().next();
+        // The tree marks a wrong checksum, and shows the records too.
+        RecordBatch batch = alone.iterator().next().ignoringChecksum();
         boolean modern = batch.magic() >= 2;
         NodeKind kind = modern || BatchWords.isCompressed(batch) ? NodeKind.RECORD_BATCH : NodeKind.RECORD;
         OpenNode node = tree.section(kind, name(index), modern ? "RecordBatch" : "Message", "", start);

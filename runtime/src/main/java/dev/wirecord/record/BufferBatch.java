@@ -52,9 +52,14 @@ final class BufferBatch extends DefaultBatch {
     }
 
     @Override
-    public boolean isChecksumValid() {
+    long computeChecksum() {
         CRC32C crc = new CRC32C();
         crc.update(slice(BatchHeader.ATTRIBUTES, size - BatchHeader.ATTRIBUTES));
-        return crc.getValue() == checksum();
+        return crc.getValue();
+    }
+
+    @Override
+    RecordBatch duplicate() {
+        return new BufferBatch(view, position, budget);
     }
 }

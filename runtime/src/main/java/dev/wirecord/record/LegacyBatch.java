@@ -51,7 +51,8 @@ final class LegacyBatch extends RecordBatch {
         if (compression() == Compression.NONE) {
             return lastOffset();
         }
-        RecordCursor cursor = cursor();
+        // Like the other header fields, it is available for a batch with a wrong checksum.
+        RecordCursor cursor = new RecordCursor(this, OpenedRecords.of(LegacyMessages.of(this)));
         cursor.next();
         return cursor.offset();
     }
@@ -112,14 +113,25 @@ final class LegacyBatch extends RecordBatch {
     }
 
     @Override
-    public boolean isChecksumValid() {
+    long computeChecksum() {
+        return computeChecksum(bytes, start, start + size);
+    }
+
+    /** Computes the checksum of the message between two indexes. */
+    static long computeChecksum(byte[] bytes, int from, int to) {
         CRC32 crc = new CRC32();
-        crc.update(bytes, start + BatchHeader.MAGIC, size - BatchHeader.MAGIC);
-        return crc.getValue() == checksum();
+        crc.update(bytes, from + BatchHeader.MAGIC, to - from - BatchHeader.MAGIC);
+        return crc.getValue();
+    }
+
+    @Override
+    RecordBatch duplicate() {
+        return new LegacyBatch(bytes, start, size, position, budget);
     }
 
     @Override
     public ByteBuffer decompressed() {
+        verify();
         Compression compression = compression();
         return compression == Compression.NONE
                 ? buffer()
@@ -134,6 +146,11 @@ final class LegacyBatch extends RecordBatch {
 
     @Override
     OpenedRecords open() {
-        return OpenedRecords.of(LegacyMessages.of(this));
+        verify();
+        LegacyMessages messages = LegacyMessages.of(this);
+        if (!ignoresChecksum() && compression() != Compression.NONE) {
+            messages.verifyChecksums();
+        }
+        return OpenedRecords.of(messages);
     }
 }

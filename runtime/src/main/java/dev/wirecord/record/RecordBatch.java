@@ -14,9 +14,9 @@ import java.util.OptionalLong;
  * which old logs still have; an uncompressed one is a batch of one record, and a compressed one contains other
  * messages.
  *
- * <p>Only the length and the magic have been checked when {@link Records} returns a batch. {@link #requireValid} checks
- * the rest of the header and the checksum; iteration checks the records, whether or not the checksum is right. A batch
- * shares the bytes it was read from, and is safe for use by many threads as long as the bytes do not change.
+ * <p>Only the length and the magic have been checked when {@link Records} returns a batch. The checksum is verified once,
+ * when the records are first read; reading the header or forwarding the bytes does not verify it. A batch shares the bytes
+ * it was read from, and is safe for use by many threads as long as the bytes do not change.
  */
 public abstract sealed class RecordBatch implements Iterable<Record> permits DefaultBatch, LegacyBatch {
 
@@ -33,6 +33,11 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
 
     /** How many bytes of the budget the batch has used. Only the budget reads and writes it. */
     int spent;
+
+    // Not volatile, because a thread that misses the update only verifies the checksum again.
+    private boolean isVerified;
+
+    private boolean ignoresChecksum;
 
     RecordBatch(byte[] bytes, int start, int size, int position, FieldBudget budget) {
         this.bytes = bytes;
@@ -151,21 +156,62 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
     public abstract long checksum();
 
     /** Whether the checksum matches the bytes. It does not cover the base offset and the leader epoch. */
-    public abstract boolean isChecksumValid();
+    public final boolean isChecksumValid() {
+        boolean isValid = computeChecksum() == checksum();
+        isVerified = isValid;
+        return isValid;
+    }
+
+    abstract long computeChecksum();
+
+    /** Notes that the checksum has just been computed from these bytes. */
+    final RecordBatch markVerified() {
+        isVerified = true;
+        return this;
+    }
 
     /**
-     * Checks the header and the checksum. Iteration does not check the checksum, since that takes as long as reading
-     * the records.
+     * Checks the header and the checksum without reading the records, for a program that stores a batch or acts on its
+     * header alone.
      *
      * @return this batch
      * @throws CorruptBatchException when one of them is wrong
      */
     public final RecordBatch requireValid() {
-        if (!isChecksumValid()) {
-            throw corrupt("checksum mismatch: the stored CRC is " + String.format(Locale.ROOT, "%08x", checksum()), -1);
-        }
+        requireValidChecksum();
         requireValidHeader();
         return this;
+    }
+
+    private void requireValidChecksum() {
+        if (!isVerified && !isChecksumValid()) {
+            throw corrupt("checksum mismatch: the stored CRC is " + String.format(Locale.ROOT, "%08x", checksum()), -1);
+        }
+    }
+
+    /**
+     * Returns a view of this batch whose records can be read even if a checksum is wrong, for a tool that shows damaged data.
+     * {@link #requireValid} and {@link #withoutCompression} still verify it.
+     */
+    public final RecordBatch ignoringChecksum() {
+        RecordBatch view = duplicate();
+        view.spent = spent;
+        view.ignoresChecksum = true;
+        return view;
+    }
+
+    /** Returns another instance for the same bytes. */
+    abstract RecordBatch duplicate();
+
+    final boolean ignoresChecksum() {
+        return ignoresChecksum;
+    }
+
+    /** Verifies the checksum before the contents are used, unless the program has chosen to ignore it. */
+    final void verify() {
+        if (!ignoresChecksum) {
+            requireValidChecksum();
+        }
     }
 
     abstract void requireValidHeader();
@@ -175,7 +221,7 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
      * Before magic 2 they are the decompressed value of a compressed message, or the whole of an uncompressed one.
      *
      * @return a read-only view with its own position
-     * @throws CorruptBatchException when they cannot be decompressed, or become larger than the limits allow
+     * @throws CorruptBatchException when the checksum is wrong, or they cannot be decompressed within the limits
      * @throws dev.wirecord.error.MissingLibraryException when they are compressed and the library is missing
      */
     public abstract ByteBuffer decompressed();
@@ -244,7 +290,7 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
      * closed, so an abandoned one can hold the native memory of a zstd batch until it is garbage collected.
      *
      * @return an iterator that throws {@link CorruptBatchException} at the first record that is not one
-     * @throws CorruptBatchException when the header is wrong
+     * @throws CorruptBatchException when the checksum or the header is wrong
      * @throws dev.wirecord.error.MissingLibraryException when the records are compressed and the library is missing
      */
     @Override
@@ -255,14 +301,14 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
     /**
      * Returns a cursor before the first record, which reads the records without creating an object for each.
      *
-     * @throws CorruptBatchException when the header is wrong
+     * @throws CorruptBatchException when the checksum or the header is wrong
      * @throws dev.wirecord.error.MissingLibraryException when the records are compressed and the library is missing
      */
     public final RecordCursor cursor() {
         return new RecordCursor(this, open());
     }
 
-    /** Checks the header, and gets ready to read the records. */
+    /** Checks the checksum and the header, and gets ready to read the records. */
     abstract OpenedRecords open();
 
     final int int8(int field) {

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  *
  * <pre>{@code
  * for (RecordBatch batch : records) {
- *     for (var record : batch.requireValid()) {
+ *     for (var record : batch) {
  *         System.out.println(record.offset() + ": " + record.valueLength() + " bytes");
  *     }
  * }

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -90,7 +91,7 @@ class CorruptBatchTest {
         var batches = Records.of(bytes).iterator();
 
         batches.next().requireValid();
-        RecordBatch second = batches.next();
+        RecordBatch second = batches.next().ignoringChecksum();
         var records = second.iterator();
         CorruptBatchException error = assertThrows(CorruptBatchException.class, records::next);
         assertEquals(good.length, error.position());
@@ -217,16 +218,65 @@ class CorruptBatchTest {
     }
 
     @Test
-    void aWrongChecksumIsToldWhenAsked() {
+    void everyWayToReadTheRecordsRejectsAWrongChecksum() {
+        for (RecordBatch batch : withWrongChecksum()) {
+            for (Executable read : List.<Executable>of(
+                    batch::iterator,
+                    batch::cursor,
+                    batch::decompressed,
+                    batch::requireValid,
+                    () -> batch.withBaseOffset(5).iterator(),
+                    () -> RecordBatchBuilder.like(batch))) {
+                CorruptBatchException error = assertThrows(CorruptBatchException.class, read);
+                assertEquals("checksum mismatch: the stored CRC is 85fef041", error.reason());
+                assertEquals(OptionalInt.empty(), error.recordIndex());
+            }
+        }
+    }
+
+    @Test
+    void aBatchWithAWrongChecksumCanBeForwarded() {
+        for (RecordBatch batch : withWrongChecksum()) {
+            assertEquals(2, batch.recordCount());
+            assertEquals(batch.buffer(), batch.withBaseOffset(0).buffer());
+        }
+    }
+
+    @Test
+    void aToolCanIgnoreAWrongChecksum() {
+        for (RecordBatch batch : withWrongChecksum()) {
+            RecordBatch damaged = batch.ignoringChecksum();
+            List<Long> offsets = new ArrayList<>();
+
+            damaged.forEach(record -> offsets.add(record.offset()));
+
+            assertEquals(List.of(0L, 1L), offsets);
+            assertFalse(damaged.isChecksumValid());
+            assertThrows(CorruptBatchException.class, damaged::requireValid);
+            assertThrows(CorruptBatchException.class, () -> damaged.withoutCompression(1000));
+            assertThrows(CorruptBatchException.class, batch::iterator);
+        }
+    }
+
+    /** Returns a batch with a changed value, in an array and in a read-only buffer. */
+    private static List<RecordBatch> withWrongChecksum() {
         byte[] bytes = twoRecords();
         bytes[bytes.length - 2] ^= 1;
-        RecordBatch batch = only(bytes);
+        return List.of(
+                only(bytes),
+                Records.viewOf(ByteBuffer.wrap(bytes).asReadOnlyBuffer())
+                        .iterator()
+                        .next());
+    }
 
-        batch.forEach(Record::value);
+    /** A change after the first read goes unnoticed only if the checksum is not computed again. */
+    @Test
+    void theChecksumIsVerifiedOnce() {
+        byte[] bytes = twoRecords();
+        RecordBatch batch = only(bytes).requireValid();
+        bytes[bytes.length - 2] ^= 1;
 
-        assertFalse(batch.isChecksumValid());
-        CorruptBatchException error = assertThrows(CorruptBatchException.class, batch::requireValid);
-        assertEquals(OptionalInt.empty(), error.recordIndex());
+        assertEquals(0, batch.iterator().next().offset());
     }
 
     /** Trailing zeros, as brokers and clients read them. */

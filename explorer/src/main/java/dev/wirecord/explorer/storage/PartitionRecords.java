@@ -76,7 +76,7 @@ record PartitionRecords(String topic, int partition, Records records) {
         try {
             for (RecordBatch batch : records) {
                 try {
-                    batch.requireValid().forEach(action);
+                    batch.forEach(action);
                 } catch (CorruptBatchException e) {
                     onError.accept("The " + e.getMessage() + ".");
                 }

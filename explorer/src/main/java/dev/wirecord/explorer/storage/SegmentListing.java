@@ -101,7 +101,7 @@ final class SegmentListing {
         if (selection.trees()) {
             listTree(batch);
         } else {
-            listRecords(batch);
+            listRecords(batch.ignoringChecksum());
         }
     }
 

@@ -103,7 +103,7 @@ class BatchesTest {
     private static String damage(byte[] bytes, List<Record> read) {
         try {
             for (RecordBatch batch : Records.of(bytes)) {
-                for (Record record : batch.requireValid()) {
+                for (Record record : batch) {
                     record.headers();
                     read.add(record);
                 }

@@ -72,7 +72,6 @@ final class BatchReaders {
     /** Rebuilds as {@link #mapOurs} does. */
     MemoryRecords mapKafka(byte[] bytes) {
         DefaultRecordBatch batch = kafka(bytes);
-        batch.ensureValid();
         // Enough for any framing, so that the buffer never grows.
         ByteBuffer buffer = ByteBuffer.allocate(bytes.length + bytes.length / 4 + 64);
         Compression compression = Compression.of(batch.compressionType()).build();
@@ -100,7 +99,6 @@ final class BatchReaders {
     /** Filters as {@link #filterOurs} does, with less work than {@code MemoryRecords.filterTo}, which collects the records. */
     ByteBuffer filterKafka(byte[] bytes) {
         DefaultRecordBatch batch = kafka(bytes);
-        batch.ensureValid();
         try (var records = batch.streamingIterator(buffers)) {
             while (records.hasNext()) {
                 if (records.next().value() == null) {
@@ -117,10 +115,13 @@ final class BatchReaders {
         return Records.of(bytes).iterator().next();
     }
 
-    private static DefaultRecordBatch kafka(byte[] bytes) {
-        return (DefaultRecordBatch) MemoryRecords.readableRecords(ByteBuffer.wrap(bytes))
+    /** Returns the batch after verifying its checksum, as a consumer does. */
+    static DefaultRecordBatch kafka(byte[] bytes) {
+        var batch = (DefaultRecordBatch) MemoryRecords.readableRecords(ByteBuffer.wrap(bytes))
                 .batches()
                 .iterator()
                 .next();
+        batch.ensureValid();
+        return batch;
     }
 }

@@ -55,7 +55,7 @@ class ReadCommittedRecipeTest {
         Set<Long> abortedProducers = new HashSet<>();
         long next = offset;
         for (RecordBatch batch : Objects.requireNonNullElse(partition.records(), Records.EMPTY)) {
-            batch.requireValid();
+            batch.requireValid(); // The header decides whether the records are read.
             while (!aborted.isEmpty() && aborted.peek().firstOffset() <= batch.lastOffset()) {
                 abortedProducers.add(aborted.remove().producerId());
             }

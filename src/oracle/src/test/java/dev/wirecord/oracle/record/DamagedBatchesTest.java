@@ -2,6 +2,7 @@ package dev.wirecord.oracle.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.error.CorruptBatchException;
@@ -104,7 +105,9 @@ class DamagedBatchesTest {
         }
     }
 
-    private static void readEverything(RecordBatch batch) {
+    /** Ignores the checksum, so that the damage reaches the parser. */
+    private static void readEverything(RecordBatch damaged) {
+        RecordBatch batch = damaged.ignoringChecksum();
         batch.toString();
         for (Record record : batch) {
             record.headers().forEach(header -> header.value());
@@ -116,6 +119,22 @@ class DamagedBatchesTest {
         while (cursor.next()) {
             cursor.headers();
             cursor.value();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
+    void readingRejectsEveryFlipThatTheChecksumCovers(BatchPlan plan) {
+        byte[] bytes = firstBatch(KafkaBatches.write(plan));
+        // Byte 16 is the magic, which decides where the checksum is.
+        for (int i = 17; i < bytes.length; i++) {
+            bytes[i] ^= 1;
+            assertFalse(MemoryRecords.readableRecords(ByteBuffer.wrap(bytes))
+                    .firstBatch()
+                    .isValid());
+            assertThrows(
+                    CorruptBatchException.class, Records.of(bytes).iterator().next()::iterator, "byte " + i);
+            bytes[i] ^= 1;
         }
     }
 
