@@ -14,8 +14,8 @@ final class GzipCodec implements Codec {
     private static final int BUFFER = 8 * 1024;
 
     @Override
-    public InputStream decompress(byte[] bytes, int offset, int length) throws IOException {
-        return new GZIPInputStream(new ByteArrayInputStream(bytes, offset, length), BUFFER);
+    public InputStream decompress(byte[] bytes, int offset, int length) {
+        return new LazyInput(new ByteArrayInputStream(bytes, offset, length));
     }
 
     @Override
@@ -34,6 +34,41 @@ final class GzipCodec implements Codec {
             throw new UncheckedIOException(e);
         }
         return into.at;
+    }
+
+    /** Allocates native memory only at the first read, because nothing closes an iterator that is never advanced. */
+    private static final class LazyInput extends InputStream {
+
+        private final ByteArrayInputStream compressed;
+        private InputStream gzip;
+
+        LazyInput(ByteArrayInputStream compressed) {
+            this.compressed = compressed;
+        }
+
+        private InputStream gzip() throws IOException {
+            if (gzip == null) {
+                gzip = new GZIPInputStream(compressed, Math.min(BUFFER, compressed.available() + 1));
+            }
+            return gzip;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return gzip().read();
+        }
+
+        @Override
+        public int read(byte[] target, int at, int length) throws IOException {
+            return gzip().read(target, at, length);
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (gzip != null) {
+                gzip.close();
+            }
+        }
     }
 
     private static final class Into extends OutputStream {

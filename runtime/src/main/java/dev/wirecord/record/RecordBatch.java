@@ -286,9 +286,6 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
     /**
      * Returns the records as objects, which stay valid.
      *
-     * <p>To stop before the last record, use {@link #cursor()} in a try-with-resources statement. An iterator cannot be
-     * closed, so an abandoned one can hold the native memory of a zstd batch until it is garbage collected.
-     *
      * @return an iterator that throws {@link CorruptBatchException} at the first record that is not one
      * @throws CorruptBatchException when the checksum or the header is wrong
      * @throws dev.wirecord.error.MissingLibraryException when the records are compressed and the library is missing
