@@ -18,6 +18,8 @@ module dev.wirecord.net {
             dev.wirecord.junit;
     exports dev.wirecord.net.internal.relay to
             dev.wirecord.netty;
+    exports dev.wirecord.net.internal.transport to
+            dev.wirecord.netty;
     exports dev.wirecord.net.rule;
     exports dev.wirecord.net.sasl;
 }

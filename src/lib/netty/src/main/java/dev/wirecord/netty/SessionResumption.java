@@ -1,13 +1,19 @@
 package dev.wirecord.netty;
 
+import dev.wirecord.net.internal.transport.FullHandshake;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.OpenSslSessionContext;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.internal.tcnative.SSL;
+import io.netty.util.concurrent.Future;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
-import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
 
 /**
  * Forces full TLS handshakes for clients with certificates. A resumed session skips the trust manager, so it admits a client
@@ -41,15 +47,39 @@ final class SessionResumption {
             declineTickets(openSsl);
             return;
         }
-        SSLParameters parameters = engine.getSSLParameters();
-        // Replacing the user's algorithm would disable its check.
-        if (parameters.getEndpointIdentificationAlgorithm() == null) {
-            // Undocumented JDK behaviour: an empty algorithm checks nothing, but matches that of no session ticket.
-            parameters.setEndpointIdentificationAlgorithm("");
-            engine.setSSLParameters(parameters);
+        FullHandshake.declineTickets(engine.getSSLParameters(), engine::setSSLParameters);
+        Future<Channel> handshake = tls.handshakeFuture();
+        handshake.addListener(_ -> {
+            // Without a ticket, the client would resume from the server's session cache.
+            engine.getSession().invalidate();
+            ChannelHandlerContext ctx =
+                    handshake.isSuccess() ? handshake.getNow().pipeline().context(tls) : null;
+            if (ctx != null && ctx.pipeline().get(RenegotiationGuard.class) == null) {
+                ctx.pipeline().addBefore(ctx.name(), null, new RenegotiationGuard(engine));
+            }
+        });
+    }
+
+    /**
+     * Invalidates the session that a TLS 1.2 client gets by renegotiating, before that handshake can complete. Netty has no event
+     * for a renegotiation, so this handler checks before each encrypted write.
+     */
+    private static final class RenegotiationGuard extends ChannelOutboundHandlerAdapter {
+
+        private final SSLEngine engine;
+
+        RenegotiationGuard(SSLEngine engine) {
+            this.engine = engine;
         }
-        // Without a ticket, the client would resume from the server's session cache.
-        tls.handshakeFuture().addListener(done -> engine.getSession().invalidate());
+
+        @Override
+        public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+            SSLSession pending = engine.getHandshakeSession();
+            if (pending != null) {
+                pending.invalidate();
+            }
+            var _ = ctx.write(message, promise);
+        }
     }
 
     /** Throws if the client of a completed handshake can have resumed a session. */
@@ -67,16 +97,15 @@ final class SessionResumption {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
             return !sessions(openSsl).isSessionCacheEnabled() && !usesTickets(openSsl);
         }
-        boolean declinesTickets = "".equals(engine.getSSLParameters().getEndpointIdentificationAlgorithm())
-                || "false".equalsIgnoreCase(System.getProperty("jdk.tls.server.enableSessionTicketExtension"));
-        return declinesTickets && !engine.getSession().isValid();
+        return FullHandshake.declinesTickets(engine.getSSLParameters())
+                && !engine.getSession().isValid();
     }
 
     private static boolean asksForCertificates(SslHandler tls) {
         return tls.engine().getNeedClientAuth() || tls.engine().getWantClientAuth();
     }
 
-    private static boolean hasStarted(SslHandler tls) {
+    static boolean hasStarted(SslHandler tls) {
         return tls.handshakeFuture().isDone() || tls.engine().getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING;
     }
 

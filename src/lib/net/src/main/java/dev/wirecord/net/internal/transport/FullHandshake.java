@@ -1,6 +1,7 @@
 package dev.wirecord.net.internal.transport;
 
 import java.io.IOException;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -8,12 +9,12 @@ import javax.net.ssl.SSLSocket;
  * A server's TLS handshake without session resumption. A resumed session skips the trust manager, so it admits a client
  * whose certificate was removed or has expired. The JDK's own settings would affect every user of the context or the JVM.
  */
-final class FullHandshake {
+public final class FullHandshake {
 
     private FullHandshake() {}
 
     static void run(SSLSocket socket) throws IOException {
-        declineTickets(socket);
+        declineTickets(socket.getSSLParameters(), socket::setSSLParameters);
         socket.startHandshake();
         // Without a ticket, the client would resume from the server's session cache.
         socket.getSession().invalidate();
@@ -22,17 +23,22 @@ final class FullHandshake {
     }
 
     /**
-     * Makes the socket ignore session tickets.
+     * Makes a socket or an engine of the JDK ignore session tickets, given its parameters and their setter.
      *
      * <p>This relies on undocumented JDK behaviour: a session is resumed only if its endpoint identification algorithm is the
-     * socket's. An empty algorithm checks nothing and matches no ticket, because a ticket restores it as null.
+     * connection's. An empty algorithm checks nothing and matches no ticket, because a ticket restores it as null.
      */
-    private static void declineTickets(SSLSocket socket) {
-        SSLParameters parameters = socket.getSSLParameters();
+    public static void declineTickets(SSLParameters parameters, Consumer<SSLParameters> setter) {
         // Replacing the algorithm of a custom context would disable its check.
         if (parameters.getEndpointIdentificationAlgorithm() == null) {
             parameters.setEndpointIdentificationAlgorithm("");
-            socket.setSSLParameters(parameters);
+            setter.accept(parameters);
         }
+    }
+
+    /** Returns whether a socket or an engine of the JDK with these parameters ignores session tickets. */
+    public static boolean declinesTickets(SSLParameters parameters) {
+        return "".equals(parameters.getEndpointIdentificationAlgorithm())
+                || "false".equalsIgnoreCase(System.getProperty("jdk.tls.server.enableSessionTicketExtension"));
     }
 }
