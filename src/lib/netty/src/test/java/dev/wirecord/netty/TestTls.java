@@ -41,7 +41,7 @@ final class TestTls {
     private TestTls() {}
 
     static SslHandler handler(boolean isClient) {
-        SSLEngine engine = CONTEXT.createSSLEngine();
+        SSLEngine engine = isClient ? CONTEXT.createSSLEngine("localhost", -1) : CONTEXT.createSSLEngine();
         engine.setUseClientMode(isClient);
         return new SslHandler(engine);
     }
@@ -69,6 +69,7 @@ final class TestTls {
         try {
             List<String> command = JdkCommand.tool("keytool", "-genkeypair", "-keyalg", "EC", "-dname", "CN=alice");
             command.addAll(List.of("-storepass", PASSWORD, "-keystore", file.toString()));
+            command.addAll(List.of("-ext", "san=dns:localhost,ip:127.0.0.1"));
             Process keytool =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
             String output = new String(keytool.getInputStream().readAllBytes(), Charset.defaultCharset());
