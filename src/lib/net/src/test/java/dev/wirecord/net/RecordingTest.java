@@ -13,10 +13,12 @@ import dev.wirecord.frame.Frames;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
+import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.net.rule.Moment;
 import dev.wirecord.net.sasl.SaslLogin;
 import dev.wirecord.net.sasl.SaslUsers;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -29,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -96,6 +100,40 @@ class RecordingTest {
             }
         }
         assertTrue(Files.isSymbolicLink(link));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a named pipe")
+    void closeThrowsIfARecordingHasStopped() throws Exception {
+        Path pipe = folder.resolve("pipe");
+        Path intact = folder.resolve("intact");
+        assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
+        // Opening a pipe waits for its other end.
+        FutureTask<Object> reader = new FutureTask<>(() -> {
+            try (InputStream in = Files.newInputStream(pipe)) {
+                return in.read();
+            }
+        });
+        Thread.ofPlatform().daemon().start(reader);
+
+        try (MockBroker mock = MockBroker.start()) {
+            mock.record(pipe);
+            mock.record(intact);
+            reader.get(1, TimeUnit.MINUTES);
+            try (KafkaConnection client = KafkaConnection.open(mock.address())) {
+                client.send(new MetadataRequestBuilder().build()).join();
+            }
+
+            String message =
+                    assertThrows(UncheckedIOException.class, mock::close).getMessage();
+            assertTrue(message.startsWith("The recording " + pipe + " is incomplete: "), message);
+        }
+
+        try (RecordingReader recording = new RecordingReader(Files.newInputStream(intact))) {
+            assertEquals(
+                    ApiKeys.API_VERSIONS, recording.next().orElseThrow().id().apiKey());
+            assertEquals(ApiKeys.METADATA, recording.next().orElseThrow().id().apiKey());
+        }
     }
 
     @Test
