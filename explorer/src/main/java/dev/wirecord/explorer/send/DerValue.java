@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.send;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,6 +53,23 @@ final class DerValue {
         List<DerValue> elements = elements();
         require(index < elements.size());
         return elements.get(index);
+    }
+
+    /** Encodes a value from its tag and content. */
+    static byte[] encode(int tag, byte[] content) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(tag);
+        if (content.length < 0x80) {
+            out.write(content.length);
+        } else {
+            int lengthBytes = Integer.BYTES - Integer.numberOfLeadingZeros(content.length) / Byte.SIZE;
+            out.write(0x80 | lengthBytes);
+            for (int i = lengthBytes - 1; i >= 0; i--) {
+                out.write(content.length >>> (i * Byte.SIZE));
+            }
+        }
+        out.writeBytes(content);
+        return out.toByteArray();
     }
 
     /** Returns the content in hex, for comparing object identifiers. */

@@ -63,16 +63,22 @@ final class PemText {
                 key = block;
             }
         }
-        KeyStore store = KeyStore.getInstance("JKS"); // unlike PKCS12, it accepts passwords that are not ASCII
-        store.load(null, null);
-        for (int i = 0; i < certificates.size(); i++) {
-            store.setCertificateEntry("certificate " + i, certificates.get(i));
-        }
+        KeyStore store = trustStore(certificates);
         if (key != null) {
             char[] keyPassword = Objects.requireNonNullElse(password, "").toCharArray();
             KeyChain.find(key(key, source, keyPassword), certificates)
                     .orElseThrow(() -> new InputException(source + " has a private key, but no certificate for it."))
                     .addTo(store, keyPassword);
+        }
+        return store;
+    }
+
+    /** Creates a key store in which the certificates are trusted. */
+    static KeyStore trustStore(List<X509Certificate> certificates) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("JKS"); // unlike PKCS12, it accepts passwords that are not ASCII
+        store.load(null, null);
+        for (int i = 0; i < certificates.size(); i++) {
+            store.setCertificateEntry("certificate " + i, certificates.get(i));
         }
         return store;
     }
