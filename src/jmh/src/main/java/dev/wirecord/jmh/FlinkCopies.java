@@ -28,7 +28,7 @@ public class FlinkCopies {
 
     private static final int SLOTS = 256;
 
-    @Param({"CLICK", "ASCII", "CYRILLIC"})
+    @Param({"CLICK", "ASCII", "CYRILLIC", "ORDER"})
     public Shape shape;
 
     private final Object[] values = new Object[SLOTS];

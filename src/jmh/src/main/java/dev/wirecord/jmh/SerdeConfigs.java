@@ -37,6 +37,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class SerdeConfigs {
 
     private static final int CLASSES = 20;
+    private static final int HEADERS = 20;
     private static final int SLOTS = 256;
 
     /** What the serde has to look up for each record. */
@@ -44,7 +45,11 @@ public class SerdeConfigs {
         /** The class, in a topic without its own entry. */
         TYPE_HEADER,
         /** Whether a listed topic stays in the previous format. */
-        FALLBACK_TOPICS
+        FALLBACK_TOPICS,
+        /** The class of a listed topic that is also the default class, for a record with 20 headers. */
+        LISTED_TOPIC,
+        /** The default class, by its type id, in a topic without its own entry. */
+        DEFAULT_CLASS
     }
 
     /** The event. */
@@ -81,10 +86,16 @@ public class SerdeConfigs {
                                 WirecordSerde.VALUE_FALLBACK_TOPICS_CONFIG, "legacy",
                                 WirecordSerde.VALUE_FALLBACK_FORMAT_CONFIG, "json",
                                 WirecordSerde.VALUE_FALLBACK_DESERIALIZER_CONFIG, StringDeserializer.class.getName());
+                    case LISTED_TOPIC, DEFAULT_CLASS ->
+                        Map.of(WirecordSerde.VALUE_CLASS_CONFIG, Refund.class.getName());
                 });
         configs.put(WirecordSerde.VALUE_TOPICS_CONFIG, entries());
         serde.configure(configs, /* isKey= */ false);
-        topic = lookup == Lookup.TYPE_HEADER ? "shop.audit-events" : "shop.order-refunds";
+        boolean isListed = lookup == Lookup.FALLBACK_TOPICS || lookup == Lookup.LISTED_TOPIC;
+        topic = isListed ? "shop.order-refunds" : "shop.audit-events";
+        for (int i = 0; lookup == Lookup.LISTED_TOPIC && i < HEADERS; i++) {
+            fetchedHeaders.add("trace-" + i, new byte[8]);
+        }
         for (int i = 0; i < SLOTS; i++) {
             values[i] = new Refund(
                     new UUID(i, -i),
