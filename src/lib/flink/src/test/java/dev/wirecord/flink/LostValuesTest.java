@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import org.apache.flink.core.memory.DataOutputSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,7 +72,7 @@ class LostValuesTest {
 
         assertThrows(
                 UnsupportedVersionException.class,
-                () -> CodecSerializer.of(reader, "1").copy(read));
+                () -> CodecSerializer.of(reader, "1").serialize(read, new DataOutputSerializer(64)));
         assertEquals(read, CodecSerializer.of(reader, "1+").copy(read));
     }
 }
