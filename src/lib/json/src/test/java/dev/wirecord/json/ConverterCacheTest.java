@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
+import dev.wirecord.json.internal.BodyDecoder;
 import dev.wirecord.support.Allocation;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +64,24 @@ class ConverterCacheTest {
                     "{\"text\":\"a\"}",
                     type.getMethod("toJson", Object.class, int.class).invoke(converter, LABEL, 0));
             return application;
+        }
+    }
+
+    @Test
+    void aVirtualThreadKeepsNoBuffer() throws Exception {
+        var field = BodyDecoder.class.getDeclaredField("BUFFERS");
+        field.setAccessible(true);
+        ThreadLocal<?> buffers = (ThreadLocal<?>) field.get(null);
+        String text = "tea ".repeat(1000);
+        Callable<Integer> retained = () -> {
+            assertTrue(WirecordJson.of(Label.class).toJson(new Label(text), 0).contains(text));
+            return ((char[]) buffers.get()).length;
+        };
+
+        try (var virtual = Executors.newVirtualThreadPerTaskExecutor();
+                var platform = Executors.newSingleThreadExecutor()) {
+            assertTrue(virtual.submit(retained).get() < text.length());
+            assertTrue(platform.submit(retained).get() > text.length());
         }
     }
 }
