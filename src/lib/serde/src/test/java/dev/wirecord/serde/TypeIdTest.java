@@ -10,11 +10,14 @@ import dev.wirecord.annotation.KafkaEvent;
 import dev.wirecord.annotation.KafkaUnknown;
 import dev.wirecord.type.TaggedFields;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.junit.jupiter.api.Test;
@@ -110,6 +113,34 @@ class TypeIdTest {
         String unknown = assertThrows(SerializationException.class, () -> readWithHeader("shared-dlt", header, charge))
                 .getMessage();
         assertTrue(unknown.contains("the type id names another event"), unknown);
+    }
+
+    /** Kafka decodes the key of a header when it is first read, which can take longer than decoding the value. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Booking", "unlisted"})
+    void theHeadersAreNotReadIfAnEntryOrTheIdDecides(String topic) {
+        RecordHeaders unread = new RecordHeaders() {
+            @Override
+            public Iterator<Header> iterator() {
+                throw new AssertionError("the headers were read");
+            }
+        };
+
+        assertEquals(
+                BOOKING,
+                deserializer(Booking.class, Booking.class, Reversal.class)
+                        .deserialize(topic, unread, bytes(Booking.class, BOOKING)));
+    }
+
+    @Test
+    void aTruncatedValueIsNeverReadAsTheClassOfUnlistedTopics() {
+        WirecordDeserializer<Object> deserializer = deserializer(Booking.class, Reversal.class);
+        byte[] reversal = bytes(Reversal.class, REVERSAL);
+
+        for (int length = 0; length < reversal.length; length++) {
+            byte[] truncated = Arrays.copyOf(reversal, length);
+            assertThrows(SerializationException.class, () -> deserializer.deserialize("unlisted", truncated));
+        }
     }
 
     @Test
