@@ -156,7 +156,7 @@ public abstract sealed class RecordBatch implements Iterable<Record> permits Def
     public abstract long checksum();
 
     /** Whether the checksum matches the bytes. It does not cover the base offset and the leader epoch. */
-    public final boolean isChecksumValid() {
+    public boolean isChecksumValid() {
         boolean isValid = computeChecksum() == checksum();
         isVerified = isValid;
         return isValid;

@@ -78,7 +78,7 @@ final class FlinkJobCost {
     private FlinkJobCost() {}
 
     public static void main(String[] args) throws Exception {
-        measure(2, 5, 1_000_000).forEach(System.out::println);
+        measure(2, 5, 2_000_000).forEach(System.out::println);
     }
 
     /** Returns a line for each workload, with the medians of the ratios within each round. */

@@ -18,6 +18,7 @@ import dev.wirecord.type.TaggedFields;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -250,7 +251,7 @@ class SharedValuesTest {
                 new Box<>(new Bean()),
                 List.of(new Bean()),
                 List.of(new Date(0)),
-                new StringBuilder());
+                CharBuffer.allocate(1));
         var constructor = Leaves.class.getDeclaredConstructors()[0];
 
         assertTrue(isShared(constructor.newInstance(new Object[components.size()])));

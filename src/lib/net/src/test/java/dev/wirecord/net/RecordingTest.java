@@ -124,8 +124,8 @@ class RecordingTest {
                 client.send(new MetadataRequestBuilder().build()).join();
             }
 
-            String message =
-                    assertThrows(UncheckedIOException.class, mock::close).getMessage();
+            String message = String.valueOf(
+                    assertThrows(UncheckedIOException.class, mock::close).getMessage());
             assertTrue(message.startsWith("The recording " + pipe + " is incomplete: "), message);
         }
 

@@ -32,6 +32,7 @@ import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,7 +93,7 @@ class HostNameVerificationTest extends KafkaApiFixture {
         assertFalse(isRelayed("127.0.0.1", adding(plainHandler())));
         assertEquals(0, requests.get());
 
-        InetSocketAddress address = new InetSocketAddress("127.0.0.1", 1);
+        InetSocketAddress address = InetSocketAddress.createUnresolved("127.0.0.1", 1);
         EmbeddedChannel channel = new EmbeddedChannel(new HostNameVerification(address), plainHandler());
         assertEquals(
                 "the broker's host name cannot be verified, because the SslHandler has no host, and the broker's address has"
@@ -108,7 +109,7 @@ class HostNameVerificationTest extends KafkaApiFixture {
         InetSocketAddress address = InetSocketAddress.createUnresolved("localhost", 1);
         EmbeddedChannel channel = new EmbeddedChannel(new HostNameVerification(address), plainHandler());
 
-        String message = channel.connect(address).cause().getMessage();
+        String message = channel.connect(address).cause().toString();
 
         assertTrue(message.contains("because the TLS handshake has started before the connect."), message);
         channel.finishAndReleaseAll();
@@ -120,7 +121,7 @@ class HostNameVerificationTest extends KafkaApiFixture {
         return new SslHandler(engine);
     }
 
-    private static SslContext clientContext(SslProvider provider, String algorithm) throws IOException {
+    private static SslContext clientContext(SslProvider provider, @Nullable String algorithm) throws IOException {
         assumeTrue(provider == SslProvider.JDK || OpenSsl.isAvailable(), "the native library is missing");
         return SslContextBuilder.forClient()
                 .sslProvider(provider)
