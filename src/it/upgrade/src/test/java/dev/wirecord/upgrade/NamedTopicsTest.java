@@ -16,8 +16,8 @@ class NamedTopicsTest {
         List<CatalogField> ids = Catalog.INSTANCE.apiFields().stream()
                 .filter(field -> field.name().equals(TopicPair.ID_FIELD))
                 .filter(field -> field.struct().fields().stream()
-                        .anyMatch(name ->
-                                name.type() == ScalarType.STRING && name.entityType() == EntityType.TOPIC_NAME))
+                        .anyMatch(
+                                name -> name.type() == ScalarType.STRING && name.entityType() == EntityType.TOPIC_NAME))
                 .toList();
 
         assertFalse(ids.isEmpty());
