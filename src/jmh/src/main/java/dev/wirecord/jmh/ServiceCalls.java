@@ -70,6 +70,15 @@ public class ServiceCalls {
         }
     }
 
+    /** Both services, with a handler that rejects every second call. */
+    @State(Scope.Thread)
+    public static class Rejecting extends Immediate {
+        @Override
+        Handler handler() {
+            return Handler.rejectingHalf();
+        }
+    }
+
     /** Both services, with a handler that blocks for 1 ms on a virtual thread. */
     @State(Scope.Thread)
     public static class Blocking extends Immediate {
@@ -106,6 +115,20 @@ public class ServiceCalls {
     @OperationsPerInvocation(IMMEDIATE_CALLS)
     @Warmup(iterations = WARMUP_TURNS)
     public long immediateBaseline(Immediate state) throws InterruptedException {
+        return state.grpc.callMany(IMMEDIATE_CALLS, IN_FLIGHT);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(IMMEDIATE_CALLS)
+    @Warmup(iterations = WARMUP_TURNS)
+    public long rejectingOurs(Rejecting state) throws InterruptedException {
+        return state.ours.callMany(IMMEDIATE_CALLS, IN_FLIGHT);
+    }
+
+    @Benchmark
+    @OperationsPerInvocation(IMMEDIATE_CALLS)
+    @Warmup(iterations = WARMUP_TURNS)
+    public long rejectingBaseline(Rejecting state) throws InterruptedException {
         return state.grpc.callMany(IMMEDIATE_CALLS, IN_FLIGHT);
     }
 

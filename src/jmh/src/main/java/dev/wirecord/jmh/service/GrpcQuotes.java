@@ -7,6 +7,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.ProtoUtils;
@@ -64,6 +65,10 @@ public final class GrpcQuotes extends QuoteService {
     }
 
     private void quote(QuoteRequest request, StreamObserver<QuoteResponse> responses) {
+        if (rejects(request.getId())) {
+            responses.onError(Status.NOT_FOUND.withDescription(REJECTION).asRuntimeException());
+            return;
+        }
         respond(() -> {
             responses.onNext(QuoteResponse.newBuilder()
                     .setId(request.getId())
