@@ -13,6 +13,7 @@ final class InnerMessages {
     private final Insides insides;
     private final TreeBuilder tree;
     private final RecordContents contents;
+    private boolean hasWrongChecksum;
 
     InnerMessages(Insides insides, TreeBuilder tree, RecordContents contents) {
         this.insides = insides;
@@ -37,6 +38,10 @@ final class InnerMessages {
         } catch (CorruptBatchException e) {
             throw in.malformed(e.reason());
         }
+        // Last, so that all messages are shown.
+        if (hasWrongChecksum) {
+            throw in.malformed("checksum mismatch in an inner message");
+        }
     }
 
     private void prefix(ByteReader in) {
@@ -56,6 +61,7 @@ final class InnerMessages {
             if (message.magic() > 1 || BatchWords.isCompressed(message)) {
                 return;
             }
+            hasWrongChecksum |= !message.isChecksumValid();
             message(i, message, in, cursor);
         }
         if (cursor != null) {

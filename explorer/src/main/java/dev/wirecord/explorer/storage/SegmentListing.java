@@ -91,6 +91,10 @@ final class SegmentListing {
         batches++;
         try {
             batch.requireValid();
+            if (batch.magic() < 2) {
+                // The messages inside a compressed one have their own checksums, which opening a cursor verifies.
+                batch.cursor().close();
+            }
         } catch (CorruptBatchException e) {
             fault(e);
         }
