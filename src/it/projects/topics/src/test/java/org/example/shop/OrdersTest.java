@@ -57,8 +57,8 @@ class OrdersTest {
         WirecordJson<Order> json = WirecordJson.of(Order.class).withEnumNames();
         String text = "{\"item\":\"tea\",\"status\":\"PAID\",\"note\":\"gift\"}";
 
-        assertEquals(text, json.toJson(ORDER));
-        assertEquals(ORDER, json.fromJson(text));
+        assertEquals(text, json.toJson(ORDER, 1));
+        assertEquals(ORDER, json.fromJson(text, 1));
     }
 
     @Test
