@@ -156,16 +156,16 @@ public record FailureFrame(short code, @Nullable String message, int bodySize) {
             short code,
             @Nullable String message,
             Supplier<byte[]> body) {
-        int shortestSuccess = MinimumSizes.ofBody(response, version);
+        int headerVersion = headerVersion(response, version);
+        boolean isInHeader = headerVersion == 1;
+        // A flexible body has at least the count of its tagged fields, so its schema need not be walked.
+        int shortestSuccess = isInHeader ? 1 : MinimumSizes.ofBody(response, version);
         if (shortestSuccess == 0) {
             return Optional.empty();
         }
-        ByteWriter mark = new ByteWriter();
-        mark.writeInt16(code);
-        mark.writeRaw(message == null ? new byte[0] : message.getBytes(UTF_8));
-        int headerVersion = headerVersion(response, version);
-        boolean isInHeader = headerVersion == 1;
-        TaggedFields tags = isInHeader ? TaggedFields.of(TaggedField.of(TAG, mark.toByteArray())) : TaggedFields.EMPTY;
+        byte[] text = message == null ? new byte[0] : message.getBytes(UTF_8);
+        byte[] mark = ByteBuffer.allocate(Short.BYTES + text.length).putShort(code).put(text).array();
+        TaggedFields tags = isInHeader ? TaggedFields.of(TaggedField.of(TAG, mark)) : TaggedFields.EMPTY;
 
         ByteWriter out = new ByteWriter();
         out.writeInt32(0);
@@ -173,7 +173,7 @@ public record FailureFrame(short code, @Nullable String message, int bodySize) {
         if (TopLevelError.isIn(response, version)) {
             out.writeRaw(body.get());
             if (!isInHeader) {
-                out.writeRaw(mark.toByteArray());
+                out.writeRaw(mark);
                 out.writeRaw(END);
             }
         } else if (!isInHeader && shortestSuccess > Short.BYTES) {

@@ -26,7 +26,12 @@ final class TopLevelError implements WalkVisitor {
 
     /** Returns whether a version of a response has a top-level error code. */
     static boolean isIn(MessageSchema response, int version) {
-        return response.fields().stream().anyMatch(field -> isCode(field, version));
+        for (FieldSchema field : response.fields()) {
+            if (isCode(field, version)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isCode(FieldSchema field, int version) {
