@@ -164,7 +164,10 @@ public record FailureFrame(short code, @Nullable String message, int bodySize) {
             return Optional.empty();
         }
         byte[] text = message == null ? new byte[0] : message.getBytes(UTF_8);
-        byte[] mark = ByteBuffer.allocate(Short.BYTES + text.length).putShort(code).put(text).array();
+        byte[] mark = ByteBuffer.allocate(Short.BYTES + text.length)
+                .putShort(code)
+                .put(text)
+                .array();
         TaggedFields tags = isInHeader ? TaggedFields.of(TaggedField.of(TAG, mark)) : TaggedFields.EMPTY;
 
         ByteWriter out = new ByteWriter();
