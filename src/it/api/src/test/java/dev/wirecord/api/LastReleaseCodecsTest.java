@@ -25,7 +25,8 @@ class LastReleaseCodecsTest {
                     new ReleasedEventsTest(),
                     new ReleasedInheritanceTest(),
                     new ReleasedNamesTest(),
-                    new ReleasedTypeIdsTest())) {
+                    new ReleasedTypeIdsTest(),
+                    new ReleasedTextTypesTest())) {
                 fixture.assertCodecsMatchFiles(loader);
             }
         }
