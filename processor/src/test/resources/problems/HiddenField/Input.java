@@ -26,11 +26,11 @@ class Input {
     static class User implements Login {
         public String name;
         String password;
-        //     ^ [HiddenField] password of User would be stored, but Jackson omits it because it has no public getter. Stored values may have it, so to keep it, write `@KafkaField` on password. If it must not be stored, declare `@KafkaRetired record Retired(String password) {}` in User instead, but never in a Kafka key, whose bytes must not change.
+        //     ^ [HiddenField] password of User would be stored, but Jackson omits it because it has no public getter. If it must not be stored, use a class without it, or make it transient, which also hides it from JPA, Java serialization and some JSON mappers. Otherwise write `@KafkaField` on password.
         String pin;
-        //     ^ [HiddenField] pin of User would be stored, but Jackson omits it because of @JsonIgnore. Stored values may have it, so to keep it, write `@KafkaField` on pin. If it must not be stored, declare `@KafkaRetired record Retired(String pin) {}` in User instead, but never in a Kafka key, whose bytes must not change.
+        //     ^ [HiddenField] pin of User would be stored, but Jackson omits it because of @JsonIgnore. If it must not be stored, use a class without it, or make it transient, which also hides it from JPA, Java serialization and some JSON mappers. Otherwise write `@KafkaField` on pin.
         public Credentials credentials;
-        //                 ^ [HiddenField] credentials of User would be stored, but Jackson omits it because of @JsonIgnoreType. Stored values may have it, so to keep it, write `@KafkaField` on credentials. If it must not be stored, declare `@KafkaRetired record Retired(Input.Credentials credentials) {}` in User instead, but never in a Kafka key, whose bytes must not change.
+        //                 ^ [HiddenField] credentials of User would be stored, but Jackson omits it because of @JsonIgnoreType. If it must not be stored, use a class without it, or make it transient, which also hides it from JPA, Java serialization and some JSON mappers. Otherwise write `@KafkaField` on credentials.
 
         @KafkaField
         String internalId;
@@ -50,18 +50,18 @@ class Input {
         public String id;
 
         public String serial;
-        //            ^ [HiddenField] serial of Device would be stored, but Jackson omits it because of @JsonIncludeProperties. Stored values may have it, so to keep it, write `@KafkaField` on serial. If it must not be stored, declare `@KafkaRetired record Retired(String serial) {}` in Device instead, but never in a Kafka key, whose bytes must not change.
+        //            ^ [HiddenField] serial of Device would be stored, but Jackson omits it because of @JsonIncludeProperties. If it must not be stored, use a class without it, or make it transient, which also hides it from JPA, Java serialization and some JSON mappers. Otherwise write `@KafkaField` on serial.
     }
 
     @JsonAutoDetect
     static class Detected {
         public String id;
         String name;
-        //     ^ [HiddenField] name of Detected would be stored, but Jackson omits it because of @JsonAutoDetect. Stored values may have it, so to keep it, write `@KafkaField` on name. If it must not be stored, declare `@KafkaRetired record Retired(String name) {}` in Detected instead, but never in a Kafka key, whose bytes must not change.
+        //     ^ [HiddenField] name of Detected would be stored, but Jackson omits it because of @JsonAutoDetect. If it must not be stored, use a class without it, or make it transient, which also hides it from JPA, Java serialization and some JSON mappers. Otherwise write `@KafkaField` on name.
     }
 
     record Card(@JsonIgnore String number, @JsonIgnore @KafkaField String internalId) {}
-    //                             ^ [HiddenField] number of Card would be stored, but Jackson omits it because of @JsonIgnore. Stored values may have it, so to keep it, write `@KafkaField` on number. If it must not be stored, declare `@KafkaRetired record Retired(@KafkaField(after = "") String number) {}` in Card instead, but never in a Kafka key, whose bytes must not change.
+    //                             ^ [HiddenField] number of Card would be stored, but Jackson omits it because of @JsonIgnore. If it must not be stored, remove it from the record. Otherwise write `@KafkaField` on number.
 
     static class NoBean {
         String name;

@@ -6,7 +6,7 @@ class Input {
 
     @KafkaEvent(byName = false)
     record Order(
- // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockEnumClosed/wire.lock is out of date for org.example.Input.Order. Run a clean build with `-Awirecord.lock.mode=update`, and commit the file.
+ // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockEnumClosed/wire.lock is out of date for org.example.Input.Order. Run a clean build in the default mode, `update`, and commit the file.
             Status status) {}
             //     ^ note [LockEnumClosed] status has a new constant, but is not an OpenEnum, so released programs cannot rewrite values that have it. Upgrade them before you write it, and wrap the enum in an `OpenEnum`, which keeps its bytes.
 

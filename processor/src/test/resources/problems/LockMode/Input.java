@@ -7,5 +7,5 @@ class Input {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1")
     record Quota(int size) {}
- // ^ [LockMode] wirecord.lock.mode must be "update", "check", "strict" or "compare", but was "verify". Correct the option, or remove it.
+ // ^ [LockMode] wirecord.lock.mode must be "update", "check" or "compare", but was "verify". Correct the option, or remove it.
 }

@@ -7,5 +7,5 @@ class Input {
 
     @KafkaMessage(type = MessageType.DATA, versions = "0-1")
     record Quota(int size) {}
- // ^ [LockOptionMissing] wirecord.lock.mode is "check", but no wire lock is configured. Pass `-Awirecord.lock=<file>`.
+ // ^ [LockOptionMissing] wirecord.lock.mode is "check", but this compilation has no wire lock, because it is not that of a Maven or Gradle module's main sources. Pass `-Awirecord.lock=<file>`.
 }

@@ -6,7 +6,7 @@ class Input {
 
     @KafkaEvent(byName = false)
     record Order(
- // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockTagDropped/wire.lock is out of date for org.example.Input.Order. Run a clean build with `-Awirecord.lock.mode=update`, and commit the file.
+ // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockTagDropped/wire.lock is out of date for org.example.Input.Order. Run a clean build in the default mode, `update`, and commit the file.
             int count,
             @KafkaField(tag = 0)
             String note) {}

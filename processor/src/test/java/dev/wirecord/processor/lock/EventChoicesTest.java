@@ -77,16 +77,15 @@ class EventChoicesTest extends AdviceFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
-    void aStoredHiddenComponentKeepsItsBytesOrIsRetired(boolean isByName, boolean isLocked) throws Exception {
+    @ValueSource(booleans = {false, true})
+    void aStoredHiddenComponentKeepsItsBytesOrIsRetired(boolean isByName) throws Exception {
         String event = "@KafkaEvent(typeId = false, byName = " + isByName
                 + ") public record Order(String id, %s int qty) { %s }";
         MessageCodec<Object> old = build(clean(), event.formatted("String password,", ""));
         byte[] stored = old.encodeWithVersion(create(old, "7", "SECRET", 3), 1);
         String hidden = "@JsonIgnore String password,";
 
-        List<String> edits = Page.code(
-                error("HiddenField", isLocked ? clean() : unlocked(NO_LOCK_FILE), event.formatted(hidden, "")));
+        List<String> edits = Page.code(error("HiddenField", clean(), event.formatted(hidden, "")));
 
         MessageCodec<Object> kept = build(clean(), event.formatted(edits.get(0) + " " + hidden, ""));
         assertArrayEquals(stored, kept.encodeWithVersion(kept.decodeWithVersion(stored), 1));
@@ -263,29 +262,19 @@ class EventChoicesTest extends AdviceFixture {
     }
 
     @Test
-    void theLockIsRequestedOnlyAfterTheChoicesThatItWouldTakeForNew() throws Exception {
-        String messages = """
-                @KafkaEvent(byName = false) public record Order(%s @JsonIgnore String tenant) {}
-                @KafkaMessage(type = MessageType.REQUEST, apiKey = 1100, versions = "0" %s)
-                record AuditRequest(java.time.Instant since) {}
-                """;
-        String adapter = ", flexible = \"none\", adapters = dev.wirecord.type.MillisInstant.class";
+    void anEventOutsideAModuleNeedsTheOption() throws Exception {
+        String event = "@KafkaEvent(byName = false) public record Order(String tenant) {}";
 
-        error("DefaultUnstated", unlocked(NO_LOCK_FILE), messages.formatted("@KafkaField", ""));
-        error("HiddenField", unlocked(NO_LOCK_FILE), messages.formatted("", adapter));
-        String stated = messages.formatted("@KafkaField", adapter);
-        String error = error("EventWithoutLock", unlocked(NO_LOCK_FILE), stated);
+        String option = Page.code(error("EventWithoutLock", unlocked(NO_LOCK_FILE), event))
+                .getFirst();
 
-        String option = Page.matches("<arg>(.*?)</arg>", error).get(0);
-        build(unlocked(option.replace("${project.basedir}", folder.toString())), stated);
-        assertEquals(2, blocks().size());
+        build(unlocked(option.replace("<file>", lock().toString())), event);
+        assertEquals(1, blocks().size());
     }
 
     @Test
-    void noneNeedsNoFileWhateverTheModeAndBaseAre() throws Exception {
-        Workspace workspace = unlocked("-Awirecord.lock=none")
-                .withOption("-Awirecord.lock.mode=strict")
-                .withOption("-Awirecord.lock.base=" + lock());
+    void noneNeedsNoFileWhateverTheModeIs() throws Exception {
+        Workspace workspace = unlocked("-Awirecord.lock=none").withOption("-Awirecord.lock.mode=check");
 
         build(workspace, "@KafkaEvent(byName = false) public record Order(int qty) {}");
 

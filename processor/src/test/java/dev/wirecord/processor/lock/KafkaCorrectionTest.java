@@ -38,16 +38,15 @@ class KafkaCorrectionTest extends LockFixture {
         Files.writeString(lock(), Files.readString(lock()).replaceFirst("(?s)" + NAME + ":.*", ""));
         assertCompiles(clean(), request(25, RIGHT));
 
-        String[] ci = {"-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + base};
         Path overrides = Files.writeString(folder.resolve("base.overrides"), "# rules 2\n");
-        List<String> names = Page.matches("`(\\S+): <reason>`", clean(ci).compile(request(25, RIGHT)));
+        List<String> names = Page.matches("`(\\S+): <reason>`", inCi(base).compile(request(25, RIGHT)));
         assertEquals(
                 Page.matches(
                         "(?m)^(" + NAME + "\\S*): ",
                         Page.read("reference/lock.md").text()),
                 names);
         Files.writeString(overrides, "# rules 2\n" + String.join("\n", names));
-        assertCompiles(clean(ci), request(25, RIGHT));
+        assertCompiles(inCi(base), request(25, RIGHT));
     }
 
     @Test

@@ -68,10 +68,7 @@ class LockedDoublesTest extends CopyFixture {
         assertEquals(List.of(), errors(clean().compile(edited)));
 
         assertTrue(lockText().contains("Atoms float64 1+ default 2.0E23"), lockText());
-        assertEquals(
-                List.of(),
-                errors(clean("-Awirecord.lock.mode=check", "-Awirecord.lock.base=" + base)
-                        .compile(edited)));
+        assertEquals(List.of(), errors(inCi(base).compile(edited)));
     }
 
     /** The edit of the string only respells it, which must not count as the same value. */

@@ -35,9 +35,6 @@ class MigrationStepTest extends CopyFixture {
         Files.writeString(lock(), Files.readString(lock()).replace(edit.get(0), edit.get(1)));
 
         assertEquals(List.of(), diagnostics(clean().compile(extended)));
-        assertEquals(
-                List.of(),
-                diagnostics(clean("-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + base)
-                        .compile(extended)));
+        assertEquals(List.of(), diagnostics(inCi(base).compile(extended)));
     }
 }

@@ -210,13 +210,12 @@ class MissingValuesTest extends AdviceFixture {
         editLock(" missing 1", "");
         JavaFileObject edited = record("@(defaultValue = '5') int x");
         compile(edited);
-        String[] strict = {"-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + base};
         Files.writeString(folder.resolve("base.overrides"), "");
 
-        assertRejected("[LockBaseDefault]", clean(strict), edited);
+        assertRejected("[LockBaseDefault]", inCi(base), edited);
 
         Files.writeString(folder.resolve("base.overrides"), "shop.Order.X\n");
-        assertCompiles(clean(strict), edited);
+        assertCompiles(inCi(base), edited);
         assertEquals(
                 List.of("LockBaseDefault"),
                 Page.matches("\t\\[(\\w+)]", Files.readString(folder.resolve("base.checked"))));
@@ -235,14 +234,15 @@ class MissingValuesTest extends AdviceFixture {
         Path base = Files.copy(lock(), folder.resolve("base"));
         Files.writeString(folder.resolve("base.overrides"), "");
 
-        for (String mode : List.of("check", "compare", "strict")) {
-            assertCompiles(clean("-Awirecord.lock.mode=" + mode, "-Awirecord.lock.base=" + base), order);
+        for (var build :
+                List.of(clean("-Awirecord.lock.mode=check"), clean("-Awirecord.lock.mode=compare"), inCi(base))) {
+            assertCompiles(build, order);
             assertEquals(earlier, Files.readString(lock()));
         }
         assertCompiles(clean(), order);
 
         assertEquals(current, Files.readString(lock()));
-        assertCompiles(clean("-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + base), order);
+        assertCompiles(inCi(base), order);
     }
 
     @Test

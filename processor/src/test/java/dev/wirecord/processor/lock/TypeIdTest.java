@@ -130,7 +130,7 @@ class TypeIdTest extends AdviceFixture {
         Files.writeString(lock(), Files.readString(lock()).replace(removed, ""));
         compile(renamed);
 
-        assertRejected("the type id of Order", clean("-Awirecord.lock.base=" + base), renamed);
+        assertRejected("the type id of Order", inCi(base), renamed);
     }
 
     @Test

@@ -87,17 +87,6 @@ class CopyablePomsTest {
         }
     }
 
-    /** The CI script sets these two properties, and checks nothing if the processor does not get them. */
-    @ParameterizedTest
-    @MethodSource("files")
-    void passesModeAndBaseWithTheLock(Path file) {
-        String pom = POMS.get(file);
-        for (String option : List.of("lock.mode=${lock.mode}", "lock.base=${project.basedir}/${lock.base}")) {
-            assertEquals(
-                    pom.contains("-Awirecord.lock="), pom.contains("-Awirecord." + option), option + " in " + file);
-        }
-    }
-
     @ParameterizedTest
     @MethodSource("files")
     void hasTheVersionsOfTheRootPom(Path file) {

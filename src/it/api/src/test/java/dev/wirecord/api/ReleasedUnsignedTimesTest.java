@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.apache.flink.api.common.serialization.SerializerConfigImpl;
 import org.apache.flink.api.common.typeutils.TypeSerializerSnapshot;
@@ -82,11 +83,11 @@ class ReleasedUnsignedTimesTest {
     }
 
     @Test
-    void updateModeCorrectsOnlyTheTypesThatWereNotWritten() throws IOException {
+    void updateModeCorrectsOnlyTheTypesThatWereNotWritten() throws Exception {
         Project project = new Project(WIDE);
         String released = Files.readString(project.lock);
 
-        String notes = project.check("-Awirecord.lock.base=" + project.base);
+        String notes = project.check() + project.checkInCi();
 
         String corrected = Files.readString(project.lock);
         assertEquals(CORRECTED_TYPES, valueTypes(corrected));
@@ -96,16 +97,16 @@ class ReleasedUnsignedTimesTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"check", "compare", "strict"})
-    void readOnlyModesAcceptTheReleasedAndTheCorrectedLockWithTheReleasedBase(String mode) throws IOException {
+    @ValueSource(strings = {"check", "compare"})
+    void readOnlyModesAndCiAcceptTheReleasedAndTheCorrectedLock(String mode) throws Exception {
         Project project = new Project(WIDE);
-        String[] options = {"-Awirecord.lock.mode=" + mode, "-Awirecord.lock.base=" + project.base};
+        String option = "-Awirecord.lock.mode=" + mode;
 
         String released = Files.readString(project.lock);
-        String notes = project.check(options);
+        String notes = project.check(option) + project.checkInCi();
         assertEquals(released, Files.readString(project.lock));
         project.check();
-        notes += project.check(options);
+        notes += project.check(option) + project.checkInCi();
 
         assertFalse(notes.contains("[Lock"), notes);
     }
@@ -116,12 +117,11 @@ class ReleasedUnsignedTimesTest {
         Project project = new Project(WIDE);
         project.check();
         project.edit("Delivery", DUE, "LocalDate due");
-        String[] strict = {"-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + project.base};
 
-        assertError("[LockBaseChanged]", project.errors(strict));
+        assertError("[LockBaseChanged]", project.inCi(project::errors));
 
         Files.writeString(project.base, Files.readString(project.lock));
-        try (URLClassLoader loader = project.load(strict)) {
+        try (URLClassLoader loader = project.inCi(project::load)) {
             Object delivery = Objects.requireNonNull(examples(loader).get("delivery-v1"));
             assertKeepsValue(stored(WIDE, "delivery-v1"), delivery.getClass(), delivery);
             assertEquals(delivery, restore(WIDE, "delivery-v1", delivery.getClass()));
@@ -160,7 +160,7 @@ class ReleasedUnsignedTimesTest {
         assertError("[CopyDropsFields]", project.errors());
         project.edit("VisitView", "LocalDate moved", KEEPING);
 
-        try (URLClassLoader loader = project.load("-Awirecord.lock.base=" + project.base)) {
+        try (URLClassLoader loader = project.loadAndCheckInCi()) {
             byte[] visit = stored(WIDE, "visit-v1");
 
             assertArrayEquals(visit, rewrite(CodecRegistry.codecOf(loader.loadClass(PACKAGE + "VisitView")), visit));
@@ -234,12 +234,11 @@ class ReleasedUnsignedTimesTest {
     void aSharedStructIsNarrowInItsRetiredFieldsAndWideInItsLiveOne() throws Exception {
         Project project = new Project(RETIRED);
 
-        try (URLClassLoader loader = project.load("-Awirecord.lock.base=" + project.base)) {
+        try (URLClassLoader loader = project.loadAndCheckInCi()) {
             assertReadsRoutes(loader, loader.loadClass(PACKAGE + "Route"));
         }
 
         assertEquals("Route: uint16 uint16 int32", valueTypes(Files.readString(project.lock)));
-        project.check("-Awirecord.lock.mode=strict", "-Awirecord.lock.base=" + project.base);
     }
 
     @Test
@@ -378,7 +377,7 @@ class ReleasedUnsignedTimesTest {
         project.edit("Delivery", "LocalDate due", "Day due");
         project.edit("Examples", "LocalDate.of(2024, 10, 4)", "new Day(LocalDate.of(2024, 10, 4))");
 
-        try (URLClassLoader loader = project.load("-Awirecord.lock.base=" + project.base)) {
+        try (URLClassLoader loader = project.loadAndCheckInCi()) {
             for (String name : List.of("delivery-v1", "undated-v1")) {
                 Object delivery = Objects.requireNonNull(examples(loader).get(name));
                 assertKeepsValue(stored(NARROW, name), delivery.getClass(), delivery);
@@ -551,6 +550,28 @@ class ReleasedUnsignedTimesTest {
 
         String errors(String... options) throws IOException {
             return Compilation.errors(sources, build(), with(options, "-proc:only"));
+        }
+
+        /** Updates the lock, and checks it against the base. */
+        URLClassLoader loadAndCheckInCi() throws Exception {
+            URLClassLoader loader = load();
+            checkInCi();
+            return loader;
+        }
+
+        /** Checks the lock against the base, and returns the notes other than the one that every such build has. */
+        String checkInCi() throws Exception {
+            return inCi(this::check).replace("[LockBaseFound]", "");
+        }
+
+        /** Runs a build with the base beside the lock, as the CI script does. */
+        <T> T inCi(Callable<T> build) throws Exception {
+            Path copy = Files.copy(base, Path.of(lock + ".base"));
+            try {
+                return build.call();
+            } finally {
+                Files.delete(copy);
+            }
         }
 
         private Path build() throws IOException {

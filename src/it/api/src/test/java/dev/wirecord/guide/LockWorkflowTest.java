@@ -4,10 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.support.Page;
 import dev.wirecord.support.Repository;
+import dev.wirecord.support.Shell;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks a revert of a deployed field against the lock of the base commit. */
 @Tag("slow")
@@ -40,18 +45,43 @@ class LockWorkflowTest extends LockScriptFixture {
     @Test
     void theLockAndItsBaseMayHaveRelativePaths() throws Exception {
         Result reverted = run("""
-                git show origin/main:wire.lock > base.lock
-                "$JAVAC" -J-XX:TieredStopAtLevel=1 -proc:only -d "$OUTPUT" \\
-                    -Awirecord.lock=wire.lock -Awirecord.lock.mode=check -Awirecord.lock.base=base.lock Order.java
+                git show origin/main:wire.lock > wire.lock.base
+                "$JAVAC" -J-XX:TieredStopAtLevel=1 -proc:only -d "$OUTPUT" -Awirecord.lock=wire.lock Order.java
                 """);
         assertEquals(1, reverted.status());
         assertTrue(reverted.output().contains("[LockBaseChanged]"), reverted.output());
 
         assertPasses("""
-                rm wire.lock &&
+                rm wire.lock wire.lock.base &&
                 "$JAVAC" -J-XX:TieredStopAtLevel=1 -proc:only -d "$OUTPUT" -Awirecord.lock=wire.lock Order.java &&
                 git diff --exit-code wire.lock
                 """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"target", "*.lock"})
+    void aLockThatIsNotCommittedFails(String ignored) throws Exception {
+        commit("git rm -q wire.lock && echo '" + ignored + "' > .gitignore");
+
+        Result result = run(CI.replaceFirst("origin/main", "none"));
+
+        assertEquals(1, result.status());
+        assertTrue(result.output().matches("(?s).*must be committed.*\n.. wire.lock\n"), result.output());
+    }
+
+    @Test
+    void theBuildAfterAKilledScriptNamesTheFilesToDelete() throws Exception {
+        run("sh -c 'mvn() { kill -9 $$; }; eval \"$0\"' " + Shell.quote(CI) + "; :");
+        write("String id, @KafkaField(tag = 1) String note", "");
+
+        Result blocked = run("mvn compile");
+
+        assertEquals(1, blocked.status());
+        Path base = Path.of(Page.matches("first delete (.+) and the other files", blocked.output())
+                .getFirst());
+        assertPasses("rm " + Shell.quote(base.toString()) + "* && mvn compile");
+        assertEquals(
+                " M Order.java\n M wire.lock\n", run("git status --porcelain").output());
     }
 
     @Test

@@ -30,15 +30,15 @@ final class CiNotes {
     private final List<String> overrides;
     private final List<String[]> receipt;
 
-    /** Compiles the sources as {@code check-lock.sh} does. */
-    CiNotes(List<JavaFileObject> sources, Path lock, Path base) throws IOException {
+    /** Compiles the sources as {@code check-lock.sh} does; {@code base} is the text of the earlier lock. */
+    CiNotes(List<JavaFileObject> sources, Path lock, String base) throws IOException {
         Compilation first = check(sources, lock, base, List.of());
         overrides = first.errors().stream()
                 .flatMap(error -> Page.matches("([\\w.]+): <reason>", error.getMessage(Locale.ROOT)).stream())
                 .toList();
         Compilation last = overrides.isEmpty() ? first : check(sources, lock, base, overrides);
         assertEquals(List.of(), last.errors());
-        receipt = Files.readAllLines(Path.of(base + ".checked")).stream()
+        receipt = Files.readAllLines(Path.of(lock + ".base.checked")).stream()
                 .skip(1)
                 .map(line -> line.split("\t", -1))
                 .toList();
@@ -59,27 +59,30 @@ final class CiNotes {
         return columns[TOPIC_COLUMN].startsWith("override ");
     }
 
-    private static Compilation check(List<JavaFileObject> sources, Path lock, Path base, List<String> overrides)
+    /** Compiles once with the files of the script, and deletes them except for the receipt. */
+    static Compilation check(List<JavaFileObject> sources, Path lock, String base, List<String> overrides)
             throws IOException {
-        Files.deleteIfExists(Path.of(base + ".checked"));
-        Files.writeString(Path.of(base + ".overrides"), "# rules 2\n" + String.join("\n", overrides));
-        return Compilations.compile(
-                sources,
-                "-proc:only",
-                CompiledDeclarations.PROVIDER_OPTION,
-                "-Awirecord.lock=" + lock,
-                "-Awirecord.lock.mode=strict",
-                "-Awirecord.lock.base=" + base,
-                "-Xmaxerrs",
-                "10000");
+        Files.deleteIfExists(Path.of(lock + ".base.checked"));
+        Files.writeString(Path.of(lock + ".base.overrides"), "# rules 2\n" + String.join("\n", overrides));
+        Path file = Files.writeString(Path.of(lock + ".base"), base);
+        try {
+            return Compilations.compile(
+                    sources,
+                    "-proc:only",
+                    CompiledDeclarations.PROVIDER_OPTION,
+                    "-Awirecord.lock=" + lock,
+                    "-Xmaxerrs",
+                    "10000");
+        } finally {
+            Files.delete(file);
+        }
     }
 
     /** Checks that CI lists the notes that the author got for a message, except those about a waived difference. */
     void assertRepeats(List<String> authorsNotes, Declaration message, Object source) {
         Set<String> listed = listed(message);
         boolean hasOverride = hasOverride(message);
-        // The author's build has another base, whose notes are not about this edit.
-        Set<String> expected = normalized(authorsNotes.stream().filter(note -> !note.startsWith("[LockBase")));
+        Set<String> expected = normalized(authorsNotes.stream());
         expected.removeIf(note -> hasOverride && note.matches(WAIVED) && !listed.contains(note));
         assertEquals(expected, listed, () -> "the notes in CI, with the overrides " + overrides + ", for\n" + source);
     }

@@ -2,6 +2,7 @@ package dev.wirecord.processor.lock;
 
 import static dev.wirecord.processor.fixture.Sources.message;
 import static dev.wirecord.processor.fixture.Sources.source;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,24 +14,23 @@ import java.util.List;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Test;
 
-/** Strict mode writes a receipt only for a compilation that has checked the whole lock against its base. */
-class StrictModeTest extends LockFixture {
+/** Under the CI script, only a compilation that has checked the whole lock against its base writes a receipt. */
+class ReceiptTest extends LockFixture {
 
-    private static final String STRICT = "-Awirecord.lock.mode=strict";
     private static final JavaFileObject ORDER = message("shop.Order", "int id");
     private static final JavaFileObject REFUND = message("shop.Refund", "int id");
     private static final JavaFileObject UTIL = source("shop.Util", "class Util {}");
 
     private Path base() {
-        return folder.resolve("wire.lock.base");
+        return folder.resolve("base");
     }
 
     private Path receipt() {
-        return folder.resolve("wire.lock.base.checked");
+        return folder.resolve("base.checked");
     }
 
-    private Workspace strict() throws IOException {
-        return clean(STRICT, "-Awirecord.lock.base=" + base());
+    private Workspace ci() throws IOException {
+        return inCi(base());
     }
 
     private void release(JavaFileObject... sources) throws IOException {
@@ -42,34 +42,27 @@ class StrictModeTest extends LockFixture {
     void writesAReceiptOnlyAfterAPassedCheck() throws IOException {
         release(ORDER);
 
-        assertRejected("[LockFieldChanged]", strict(), message("shop.Order", "long id"));
-        assertRejected("[LockOutOfDate]", strict(), ORDER, REFUND);
-        assertRejected("[LockMessageGone]", strict(), UTIL);
-        assertCompiles(clean("-Awirecord.lock.mode=check", "-Awirecord.lock.base=" + base()), ORDER);
+        assertRejected("[LockFieldChanged]", ci(), message("shop.Order", "long id"));
+        assertRejected("[LockOutOfDate]", ci(), ORDER, REFUND);
+        assertRejected("[LockMessageGone]", ci(), UTIL);
+        assertCompiles(clean("-Awirecord.lock.mode=check"), ORDER);
         assertFalse(Files.exists(receipt()));
 
-        assertCompiles(strict(), ORDER);
+        assertCompiles(ci(), ORDER);
         assertTrue(Files.exists(receipt()));
     }
 
     @Test
-    void requiresABaseOtherThanTheLock() throws IOException {
-        String error = "[LockOptionMissing] wirecord.lock.mode is \"strict\", but no separate base lock is configured."
-                + " Pass `-Awirecord.lock.base=<file>`.";
-        assertRejected(error, clean(STRICT), UTIL);
+    void aBuildAfterAKilledScriptNamesTheFilesToDelete() throws IOException {
         assertCompiles(clean(), ORDER);
+        Path base = Files.copy(lock(), folder.resolve("wire.lock.base"));
 
-        assertRejected(error, clean(STRICT), ORDER);
-        assertRejected(error, clean(STRICT, "-Awirecord.lock.base=" + lock()), ORDER);
-        assertRejected("[LockMissing]", strict(), ORDER);
-    }
+        assertNotes(List.of("[LockBaseFound] This build compares the wire lock with " + base), clean(), ORDER);
+        assertRejected("is no longer running, first delete " + base + " and the other files", clean(), ORDER, REFUND);
 
-    @Test
-    void needsALockOnlyInAModuleWithMessages() throws IOException {
-        assertCompiles(strict(), UTIL);
-        assertRejected("wire.lock does not exist. Run a clean build", strict(), ORDER);
-
-        assertFalse(Files.exists(receipt()));
+        Files.delete(base);
+        assertCompiles(clean(), ORDER, REFUND);
+        assertEquals(2, blocks().size());
     }
 
     @Test
@@ -79,8 +72,8 @@ class StrictModeTest extends LockFixture {
         JavaFileObject reverted = declare("shop.Order", "DATA, versions = \"0\"", "");
         assertCompiles(clean(), reverted);
 
-        assertRejected("error: [LockBaseUnlocked] shop.Order has versions 0-1", strict(), reverted);
-        assertRejected("add a new line to wire.overrides: `shop.Order: <reason>`.", strict(), reverted);
+        assertRejected("error: [LockBaseUnlocked] shop.Order has versions 0-1", ci(), reverted);
+        assertRejected("add a new line to wire.overrides: `shop.Order: <reason>`.", ci(), reverted);
         assertFalse(Files.exists(receipt()));
     }
 
@@ -88,12 +81,12 @@ class StrictModeTest extends LockFixture {
     void comparesALockWithoutBlocks() throws IOException {
         release(ORDER);
         Files.writeString(lock(), "");
-        assertRejected("error: [LockBaseUnlocked] shop.Order", strict(), UTIL);
-        assertRejected("but the wire lock now has none.", strict(), REFUND);
+        assertRejected("error: [LockBaseUnlocked] shop.Order", ci(), UTIL);
+        assertRejected("but the wire lock now has none.", ci(), REFUND);
         assertFalse(Files.exists(receipt()));
 
         Files.writeString(base(), "");
-        assertCompiles(strict(), UTIL);
+        assertCompiles(ci(), UTIL);
         assertTrue(Files.exists(receipt()));
     }
 
@@ -106,11 +99,10 @@ class StrictModeTest extends LockFixture {
         Workspace tests = new Workspace(Files.createDirectory(folder.resolve("test-classes")))
                 .with(main)
                 .withOption("-Awirecord.lock=" + lock())
-                .withOption("-Awirecord.lock.base=" + base())
-                .withOption(STRICT);
+                .withBase(lock(), base());
 
         assertCompiles(tests, UTIL);
-        assertCompiles(strict().with(main), UTIL);
+        assertCompiles(ci().with(main), UTIL);
         assertCompiles(tests, REFUND);
         Files.writeString(lock(), "");
         Files.writeString(base(), "");
@@ -125,7 +117,7 @@ class StrictModeTest extends LockFixture {
         Workspace dependency = new Workspace(Files.createDirectory(folder.resolve("dependency")));
         assertCompiles(dependency, message("shop.Order", "long id"));
 
-        assertNotes(List.of("[LockRecordMoved]"), strict().with(dependency), REFUND);
+        assertNotes(List.of("[LockRecordMoved]"), ci().with(dependency), REFUND);
         assertFalse(Files.exists(receipt()));
     }
 
@@ -134,6 +126,6 @@ class StrictModeTest extends LockFixture {
         release(ORDER);
         Files.createDirectory(receipt());
 
-        assertRejected("wire.lock.base.checked cannot be written", strict(), ORDER);
+        assertRejected("wire.lock.base.checked cannot be written", ci(), ORDER);
     }
 }
