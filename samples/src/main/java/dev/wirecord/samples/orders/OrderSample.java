@@ -1,11 +1,7 @@
 package dev.wirecord.samples.orders;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.samples.orders.PlaceOrderRequest.Shipping;
-import java.time.Duration;
 import java.util.HexFormat;
-import java.util.Map;
-import java.util.Optional;
 
 /** Encodes a request, then decodes it by API key and version, as a server would. */
 public final class OrderSample {
@@ -16,8 +12,7 @@ public final class OrderSample {
     public static void main(String[] args) {
         // tag::readme[]
         CodecRegistry registry = CodecRegistry.load();
-        var order =
-                new PlaceOrderRequest(Map.of("tea", 2), Shipping.EXPRESS, Optional.of("gift"), Duration.ofSeconds(30));
+        var order = new PlaceOrderRequest("tea", 2, "gift", 30_000);
         byte[] bytes = registry.codec(PlaceOrderRequest.class).at(1).encode(order);
         System.out.println(HexFormat.of().formatHex(bytes));
         System.out.println(registry.request(1002, 1).decode(bytes)); // API key, version

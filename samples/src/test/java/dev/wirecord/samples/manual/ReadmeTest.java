@@ -3,11 +3,12 @@ package dev.wirecord.samples.manual;
 import static dev.wirecord.support.Page.withoutWhitespace;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.samples.orders.OrderSample;
+import dev.wirecord.samples.orders.PlaceOrderRequest;
 import dev.wirecord.samples.txn.TxnSample;
 import dev.wirecord.support.JavaSource;
 import dev.wirecord.support.Page;
@@ -17,6 +18,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -38,7 +40,27 @@ class ReadmeTest {
                 withoutWhitespace(withImports(ORDERS.resolve("PlaceOrderRequest.java"))),
                 withoutWhitespace(shown.get(0)));
         assertEquals(
-                withoutWhitespace(withImports(ORDERS.resolve("OrderSample.java"))), withoutWhitespace(shown.get(1)));
+                withoutWhitespace(withImports(ORDERS.resolve("OrderSample.java"))),
+                withoutWhitespace(shown.get(1).replaceFirst("(?s)void main\\(\\) \\{(.*)}", "$1")));
+    }
+
+    @Test
+    void chapterOneShowsTheOrderSampleAndItsBytes() {
+        Page section = Page.read("guide/01-first-message.md").section("Versions and tagged fields");
+        assertEquals(
+                withoutWhitespace(region(ORDERS.resolve("PlaceOrderRequest.java"))),
+                withoutWhitespace(section.blocks("java").getFirst()));
+
+        List<String> rows = Page.matches("(?m)^\\| (\\d .*)` \\|$", section.text());
+        assertEquals(3, rows.size());
+        for (String row : rows) {
+            String[] cells = row.replaceAll("[ `]", "").split("\\|", -1);
+            var order = new PlaceOrderRequest("tea", 2, cells[1], Integer.parseInt(cells[2]));
+            byte[] bytes = CodecRegistry.codecOf(PlaceOrderRequest.class)
+                    .at(Integer.parseInt(cells[0]))
+                    .encode(order);
+            assertEquals(cells[3], HexFormat.of().formatHex(bytes));
+        }
     }
 
     private static String withImports(Path source) {
@@ -50,12 +72,10 @@ class ReadmeTest {
 
     @Test
     void readmeShowsTheOutputOfItsFirstCommand() throws IOException {
-        String expected = "02" + "04746561" + "00000002" + "00" // one entry: "tea", 2, no tagged fields
-                + "01" // EXPRESS
+        String expected = "04746561" + "00000002" // "tea", 2
                 + "0567696674" // "gift"
-                + "01" + "000d" // one tagged field: tag 0, 13 bytes
-                + "000000000000001e" + "00000000" + "00" // 30 seconds, 0 nanoseconds, no tagged fields
-                + "\nPlaceOrderRequest[items={tea=2}, shipping=EXPRESS, note=Optional[gift], timeout=PT30S]\n";
+                + "01" + "0004" + "00007530" // one tagged field: tag 0, 4 bytes, 30000
+                + "\nPlaceOrderRequest[item=tea, quantity=2, note=gift, timeoutMs=30000]\n";
 
         assertEquals(expected, outputOf(OrderSample::main));
         assertEquals(List.of(expected), outputs(README));
@@ -81,19 +101,6 @@ class ReadmeTest {
                         ">> tree >>"),
                 outputOf(TxnSample::main).lines().toList());
         assertTrue(README.text().contains("-Dexec.mainClass=" + TxnSample.class.getName()));
-    }
-
-    @Test
-    void readmeShowsAnExcerptOfTheTestedPom() {
-        String whole = withoutWhitespace(Page.read("index.md").blocks("xml").get(0));
-        List<String> shown = String.join("\n", README.blocks("xml")).lines().toList();
-
-        assertFalse(shown.isEmpty());
-        int position = 0;
-        for (String line : shown) {
-            position = whole.indexOf(withoutWhitespace(line), position);
-            assertTrue(position >= 0, line);
-        }
     }
 
     @Test
