@@ -71,24 +71,24 @@ class UpgradeAdviceTest {
         Map<String, String> codecs = codecs(upgrade(original, locked), locked);
 
         assertFalse(codecs.isEmpty());
-        // An option without a value is as good as none.
-        for (String option : List.of("-Awirecord.lock", "-Awirecord.lock=none")) {
-            assertEquals(codecs, codecs(upgrade(original, schemas, option, "-proc:only"), locked), option);
+        // A module with events has a lock, but other messages may be released without one.
+        if (!Files.readString(lock).contains(": event")) {
+            assertEquals(codecs, codecs(upgrade(original, schemas, "-Awirecord.lock=none", "-proc:only"), locked));
         }
     }
 
-    /** Pastes advice into a copy of the sources until no error is left but the one that asks for a lock. */
+    /** Pastes advice into a copy of the sources until no error is left. */
     private Path upgrade(Path original, String... options) throws IOException {
         Path sources = project().resolve("edited");
         Compilation.copy(original, sources);
         for (int build = 0; build < 3; build++) {
             String log = Compilation.output(sources, project(), options);
             List<MatchResult> errors =
-                    new ArrayList<>(ERROR.matcher(log.replaceAll("(?s)[^\n]*\\[EventWithoutLock].*", ""))
+                    new ArrayList<>(ERROR.matcher(log)
                             .results()
                             .toList());
             if (errors.isEmpty()) {
-                assertTrue(!log.contains("error") || log.contains("[EventWithoutLock]"), log);
+                assertFalse(log.contains("error"), log);
                 return sources;
             }
             for (MatchResult error : errors) {

@@ -72,12 +72,12 @@ class LockWorkflowTest extends LockScriptFixture {
     @Test
     void theBuildAfterAKilledScriptNamesTheFilesToDelete() throws Exception {
         run("sh -c 'mvn() { kill -9 $$; }; eval \"$0\"' " + Shell.quote(CI) + "; :");
-        write("String id, @KafkaField(tag = 1) String note", "");
+        write("String id, @KafkaField(tag = 101) String note", "");
 
         Result blocked = run("mvn compile");
 
         assertEquals(1, blocked.status());
-        Path base = Path.of(Page.matches("first delete (.+) and the other files", blocked.output())
+        Path base = Path.of(Page.matches("compares the wire lock with (.+), which", blocked.output())
                 .getFirst());
         assertPasses("rm " + Shell.quote(base.toString()) + "* && mvn compile");
         assertEquals(
