@@ -54,8 +54,6 @@ public final class TrimRequestCodec extends MessageCodec<TrimRequest> {
                 Versions.range(0, 1),
                 Versions.from(0),
                 Versions.range(0, 1));
-        // With these resolved, the JIT inlines the constructors and accessors of the records.
-        resolve(String.class, UUID.class, List.class);
     }
 
     @Override
@@ -224,5 +222,5 @@ public final class TrimRequestCodec extends MessageCodec<TrimRequest> {
                 "Trims topics.");
     }
 
-    static final long WIRECORD_SOURCE_HASH = 0x1ea019d2f88c0eccL;
+    static final long WIRECORD_SOURCE_HASH = 0xd8239be177a4b491L;
 }
