@@ -33,5 +33,4 @@ def unmerged = output('''
     jar uf target/unmerged.jar -C target/unmerged META-INF
     java -jar target/unmerged.jar
 ''')
-assert unmerged.contains("no codec for a request with API key 12; 1 codec provider was found, org.example.parcels.Codecs. Check that")
-assert unmerged.contains("a fat jar merges the files META-INF/services/dev.wirecord.codec.CodecProvider")
+assert unmerged.contains('no codec for a request with API key 12; if there should be one, see "no codec for" in the manual')
