@@ -56,6 +56,20 @@ class MarkdownDocsTest {
     }
 
     @Test
+    void markdownDoesNotPairAcrossTags() {
+        ParamDocs docs = parse("""
+                Scales x*y pictures.
+                @param pixels width*height, in `px
+                @param bytes pixels*depth, in `B
+                @see "a*b"
+                """);
+
+        assertEquals("Scales x*y pictures.", docs.description());
+        assertEquals("width*height, in `px", docs.param("pixels"));
+        assertEquals("pixels*depth, in `B", docs.param("bytes"));
+    }
+
+    @Test
     void anAnnotationInACodeBlockIsNoTag() {
         ParamDocs docs = parse("""
                 # Routes
