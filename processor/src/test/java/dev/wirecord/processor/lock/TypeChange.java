@@ -33,8 +33,9 @@ record TypeChange(String released, String edited, String values, String toNew, S
             import shop.Order.*;
 
             public class Program {
-                static final Order DEFAULTS = new OrderBuilder().build();
                 public static final List<NEW> VALUES = Arrays.asList(%s);
+                // The builder of a request may require qty. Only the defaults of the other fields are used.
+                static final Order DEFAULTS = new OrderBuilder().qty(toOld(VALUES.get(0))).build();
 
                 static NEW toNew(OLD old) { return %s; }
                 static OLD toOld(NEW value) { return %s; }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.samples.inventory.ReserveStockRequest.Line;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** The manual's example of a change inside a message. */
@@ -27,10 +28,12 @@ class ChangedLinesTest {
     @Test
     void onlyLargeQuantitiesChange() {
         ReserveStockRequest request = new ReserveStockRequestBuilder()
+                .orderId(new UUID(0, 42))
                 .warehouse("north")
                 .lines(List.of(new Line("bolt-m8", 12, null), new Line("nut-m8", 500, List.of(5L))))
                 .build();
         ReserveStockRequest expected = new ReserveStockRequestBuilder()
+                .orderId(new UUID(0, 42))
                 .warehouse("north")
                 .lines(List.of(new Line("bolt-m8", 12, null), new Line("nut-m8", 100, List.of(5L))))
                 .build();

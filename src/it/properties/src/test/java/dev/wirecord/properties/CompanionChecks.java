@@ -15,7 +15,7 @@ import java.util.Random;
 record CompanionChecks(JavaObjects objects, Struct struct, Object value) {
 
     /** Checks that {@code from} copies the value, and that components that are not set have their defaults. */
-    void checkBuilder(Random random) throws ReflectiveOperationException {
+    void checkBuilder(Random random, boolean isOfCustomApi) throws ReflectiveOperationException {
         Class<?> type = companion("Builder");
         Object copy = type.getMethod("from", value.getClass()).invoke(null, value);
         assertEquals(DeepText.of(value), DeepText.of(type.getMethod("build").invoke(copy)), "from(value).build()");
@@ -25,7 +25,7 @@ record CompanionChecks(JavaObjects objects, Struct struct, Object value) {
         List<Object> expected = new ArrayList<>();
         for (int i = 0; i < struct.fields().size(); i++) {
             Field field = struct.fields().get(i);
-            if (field.hasDefault() && random.nextBoolean()) {
+            if (field.hasDefault() && !(isOfCustomApi && field.isRequiredInCustomApi()) && random.nextBoolean()) {
                 expected.add(objects.defaultOf(field));
             } else {
                 expected.add(DeepText.get(components[i], value));

@@ -140,6 +140,19 @@ record Field(
         return TypeRules.isOptional(type) || !nullable.isNone();
     }
 
+    /** Returns whether the builder of a custom API throws if the field is not set. */
+    boolean isRequiredInCustomApi() {
+        if (!versions.equals(Versions.ALL) || tag >= 0 || defaultValue.isPresent() || isNullByDefault()) {
+            return false;
+        }
+        return switch (type) {
+            case JavaType.Struct struct -> struct.fields().stream().anyMatch(Field::isRequiredInCustomApi);
+            case JavaType.Container _, JavaType.MapType _, JavaType.Boxed _ -> false;
+            case Scalar scalar -> !scalar.hasEmptyValue();
+            default -> true;
+        };
+    }
+
     boolean hasDefault() {
         return isNullByDefault() || defaultValue.isPresent() || type.hasDefault();
     }

@@ -134,6 +134,13 @@ enum Scalar implements JavaType {
         return MethodType.methodType(javaClass).wrap().returnType();
     }
 
+    /** Returns whether the type has a value that means nothing or none. */
+    boolean hasEmptyValue() {
+        return javaClass.isPrimitive()
+                || List.of(String.class, byte[].class, ByteBuffer.class, KafkaError.class)
+                        .contains(javaClass);
+    }
+
     @Override
     public boolean hasDefault() {
         return true;

@@ -3,8 +3,9 @@ package org.example.warehouse;
 import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.VersionedCodec;
 import java.util.List;
+import java.util.UUID;
 
-/** Prints what comes back of a request, first with nothing set, then with what can be null. */
+/** Prints what comes back of a request, first with little set, then with what can be null. */
 public final class Main {
 
     private Main() {}
@@ -26,7 +27,8 @@ public final class Main {
     }
 
     private static void print(VersionedCodec<StockRequest> codec, StockRequestBuilder builder) {
-        StockRequest request = codec.decode(codec.encode(builder.build()));
+        StockRequest request =
+                codec.decode(codec.encode(builder.id(new UUID(0, 1)).build()));
         System.out.println(request.name() + " " + request.alias() + " " + request.otherWords());
         System.out.println(request.boxes() + " " + request.newPlace());
         System.out.println(request.otherGate() + " " + request.noGate());
