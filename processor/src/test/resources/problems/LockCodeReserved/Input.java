@@ -13,5 +13,5 @@ class Input {
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Order(
             OpenEnum<Status> status) {}
-            //               ^ [LockCodeReserved] CANCELED has code 1, which status reserves for the removed constant PAID, whose stored values it would read. Give it code 2. If org.example.Input.Order itself was never released, you can delete its block from wire.lock, but values that are already stored may then be misread. For an unreleased field, or if nothing is released yet, see "Undo an unreleased edit" in the manual's lock.md.
+            //               ^ [LockCodeReserved] CANCELED has code 1, which status reserves for the removed constant PAID, whose stored values it would read. Give it code 2. If the locked layout was never deployed or stored, restore wire.lock from your last release, or delete it before your first release, and run a clean build.
 }

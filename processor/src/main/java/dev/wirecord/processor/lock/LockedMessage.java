@@ -1,6 +1,7 @@
 package dev.wirecord.processor.lock;
 
 import dev.wirecord.processor.declaration.StructDeclaration;
+import dev.wirecord.processor.diagnostic.MessageNames;
 import dev.wirecord.processor.model.MessageModel;
 import dev.wirecord.schema.MessageType;
 import dev.wirecord.schema.Versions;
@@ -46,16 +47,7 @@ record LockedMessage(
 
     /** Lists two or more messages, as in "A, B and C". The names are qualified if two simple names are equal. */
     static String names(List<LockedMessage> messages) {
-        List<String> qualified =
-                messages.stream().map(LockedMessage::record).distinct().sorted().toList();
-        List<String> simple = messages.stream()
-                .map(LockedMessage::simpleName)
-                .distinct()
-                .sorted()
-                .toList();
-        List<String> names = simple.size() == qualified.size() ? simple : qualified;
-        int last = names.size() - 1;
-        return String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+        return MessageNames.join(messages.stream().map(LockedMessage::record).toList());
     }
 
     boolean isEvent() {

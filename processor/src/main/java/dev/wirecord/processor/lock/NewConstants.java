@@ -3,16 +3,13 @@ package dev.wirecord.processor.lock;
 import dev.wirecord.processor.conversion.AdapterNames;
 import dev.wirecord.processor.declaration.ConstantSources;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The new enum constants and sealed cases of a compilation. One annotation confirms each for all messages. */
 final class NewConstants {
 
     private final @Nullable ConstantSources sources;
-    private final Set<SourceAnchor> reported = new HashSet<>();
 
     /** Creates the state of one comparison; with null, only a line in the lock confirms a constant. */
     NewConstants(@Nullable ConstantSources sources) {
@@ -35,11 +32,5 @@ final class NewConstants {
                 .get(storedName);
         FieldSite holder = site.scope().holder();
         return renamed != null ? renamed : holder == null ? storedName : javaName(holder, storedName);
-    }
-
-    /** Returns whether a constant lacks its annotation, but only for the first field that has it. */
-    boolean needsError(SourceAnchor constant) {
-        // An annotation on the type was written before the constant, and so confirms nothing.
-        return !SourceAnchor.isSuppressed(constant.element()) && reported.add(constant);
     }
 }

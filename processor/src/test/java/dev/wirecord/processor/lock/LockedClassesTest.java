@@ -95,7 +95,7 @@ class LockedClassesTest extends LockFixture {
         String log = clean().compile(base(unknown + "public int tenant;"), order, refund);
 
         assertEquals(
-                List.of(true, true),
+                List.of(true),
                 log.lines()
                         .filter(line -> line.contains("[LockFieldNew]"))
                         .map(line -> line.contains("Write `@KafkaField(tag = 1557602) int tenant`"))

@@ -69,7 +69,7 @@ class RetiredFieldsTest extends OrderFixture {
     void retiredFieldCannotBeChangedOrDeleted() throws IOException {
         retireTip();
         assertRejected(
-                "The type of Retired.tip was changed from int to long",
+                "The type of Retired.tip was changed from int or Integer to long",
                 clean(),
                 retiring(DISCOUNT, "@(tag = 1) long tip"));
         assertRejected("[LockFieldGone]", clean(), order("0", DISCOUNT, ""));
