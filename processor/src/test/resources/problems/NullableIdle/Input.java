@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 class Input {
 
-    @KafkaMessage(apiKey = 1000, versions = "0-4", flexible = "none")
+    @KafkaMessage(apiKey = 500, versions = "0-4", flexible = "none")
     record QuotaRequest(
             @Nullable String name,
             //               ^ note [NullableIdle] name is never null in any version, but its type is nullable. Remove `@Nullable`, or start `nullable` in a new version. Write `nullable = "0+"` only if the field is unreleased.

@@ -46,6 +46,22 @@ public final class Nullness {
         return members(record, Set.of("Nullable"));
     }
 
+    /** Returns whether a component of a message could have {@code nullable}, but does not state it. */
+    public static boolean leavesNullUnstated(FieldDeclaration field) {
+        return !field.type().isPrimitive()
+                && !field.type().isOptional()
+                && !field.nullable().written();
+    }
+
+    /** Returns the end of a sentence that advises on allowing null in a field that may be released. */
+    public static String adviseNullable(FieldDeclaration field) {
+        // A tagged field has the same nullability in all its tagged versions.
+        String later = field.tag().written() || field.type().isOptionalIfNullable()
+                ? ""
+                : ", or start `nullable` in a new version";
+        return later + ". Write `nullable = \"" + field.versions().value() + "\"` only if the field is unreleased";
+    }
+
     /** Returns the names of the members that have any library's non-null annotation, like {@link #nullableMembers}. */
     static Set<String> nonNullMembers(TypeElement record) {
         return members(record, Set.of("NonNull", "Nonnull", "NotNull"));
