@@ -100,12 +100,12 @@ class TypeIdTest extends AdviceFixture {
     }
 
     @Test
-    void aModuleWithoutALockMustStateTheIdBeforeItIsAskedForOne() throws Exception {
-        String noLock = "-Awirecord.lock.mode=update";
-        String advice = firstAdvice("TypeIdUnstated", unlocked(noLock), event(""));
+    void aModuleWithoutALockIsAskedOnlyForTheLock() throws Exception {
+        List<String> errors = errors(unlocked("-Awirecord.lock.mode=update").compile(event("")));
 
-        assertTrue(unlocked(noLock).compile(event(advice)).contains("[EventWithoutLock]"));
-        assertEquals(WITHOUT_ID, write(compile(event(advice))));
+        assertEquals(1, errors.size(), errors.toString());
+        assertTrue(errors.getFirst().contains("[EventWithoutLock]"), errors.getFirst());
+        assertEquals(WITH_ID, write(compile(event(""))));
     }
 
     @Test
