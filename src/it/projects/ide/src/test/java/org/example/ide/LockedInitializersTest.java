@@ -1,6 +1,5 @@
 package org.example.ide;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,21 +26,19 @@ class LockedInitializersTest {
     void theLanguageServerAcceptsWhatJavacHasLocked() throws Exception {
         String home = System.getenv("JDTLS_HOME");
         assumeTrue(home != null, "JDTLS_HOME does not name the Eclipse JDT language server");
-        Path project = Files.createDirectories(directory.toRealPath().resolve("shop"));
-        Files.writeString(
-                project.resolve("pom.xml"),
-                Page.read("index.md").section("Create a project").blocks("xml").get(0));
+        MavenProject maven = MavenProject.createIn(directory);
+        Path project = maven.directory();
         Path sources = Files.createDirectories(project.resolve("src/main/java/shop"));
         Files.writeString(sources.resolve("BaseEvent.java"), "package shop; public class BaseEvent { String id; }");
         Files.writeString(sources.resolve("Address.java"), "package shop; public record Address(String city) {}");
         Path event = Files.writeString(sources.resolve("OrderPlaced.java"), guideClass());
-        Path settings = Files.writeString(directory.resolve("settings.xml"), mavenSettings());
-        compileWithMaven(project, settings);
+        MavenProject.Build build = maven.build("compile");
+        assertEquals(0, build.status(), build.log());
         assertTrue(Files.readString(project.resolve("wire.lock")).contains("missing true"));
 
         try (LanguageServer server = new LanguageServer(
                 Path.of(home), Path.of(System.getProperty("java.home")), directory.resolve("server"))) {
-            server.open(project, settings);
+            server.open(project, maven.settings());
 
             // The error comes first, because it shows that the processor runs, and that it sees the value.
             server.notifyOf(Files.writeString(event, guideClass().replace("= true;", "= false;")), Change.CHANGED);
@@ -59,31 +56,6 @@ class LockedInitializersTest {
                 .getFirst();
         return "package shop; import dev.wirecord.annotation.*; import java.util.*;\n"
                 + listing.replaceAll("(?m)^@(?!Kafka).*\n|private ", "");
-    }
-
-    private static String mavenSettings() throws Exception {
-        return Files.readString(Path.of(System.getProperty("maven.settings")))
-                .replaceAll("<localRepository>.*</localRepository>", "")
-                .replace(
-                        "</settings>",
-                        "<localRepository>" + System.getProperty("maven.repo.local") + "</localRepository></settings>");
-    }
-
-    private void compileWithMaven(Path project, Path settings) throws Exception {
-        String launcher = System.getProperty("os.name").startsWith("Windows") ? "mvn.cmd" : "mvn";
-        Path maven = Path.of(System.getProperty("maven.home"), "bin", launcher);
-        Path log = directory.resolve("maven.log");
-        Process process = new ProcessBuilder(maven.toString(), "-B", "-s", settings.toString(), "compile")
-                .directory(project.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            assertTrue(process.waitFor(4, MINUTES), "Maven timed out");
-        } finally {
-            process.destroyForcibly();
-        }
-        assertEquals(0, process.exitValue(), Files.readString(log));
     }
 
     private static void await(LanguageServer server, Predicate<List<String>> isReached) throws Exception {
