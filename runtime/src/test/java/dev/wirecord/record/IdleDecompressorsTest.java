@@ -24,14 +24,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class IdleDecompressorsTest {
 
-    @Test
-    void closesTheStreamThatHasBeenIdleLongest() throws IOException {
-        List<InputStream> streams = Stream.generate(InputStream::nullInputStream)
-                .limit(MAX_IDLE + 1)
+    @ParameterizedTest
+    @CsvSource({"0, 64", "1, 128", "3, 512"})
+    void closesTheStreamThatHasBeenIdleLongest(int reopenings, int limit) throws IOException {
+        List<InputStream> streams =
+                Stream.generate(InputStream::nullInputStream).limit(limit + 1).toList();
+
+        var entries = streams.stream()
+                .map(stream -> IdleDecompressors.add(stream, reopenings))
                 .toList();
 
-        var entries = streams.stream().map(IdleDecompressors::add).toList();
-
+        assertEquals(-1, streams.get(1).read());
         assertFalse(IdleDecompressors.remove(entries.getFirst()));
         assertThrows(IOException.class, streams.getFirst()::read);
         assertTrue(IdleDecompressors.remove(entries.getLast()));
@@ -83,22 +86,48 @@ class IdleDecompressorsTest {
         });
     }
 
-    /** Each reopened stream would otherwise yield one more buffer of about 70 KiB, and the batch fills 60 of those. */
+    /** A buffer has about 70 KiB, and the batch fills 28 of those. */
     @Test
-    void anIteratorThatKeepsLosingItsDecompressorReadsLargerBuffers() {
-        Iterator<Record> records = only(batch(Compression.ZSTD, 8000)).iterator();
-        int buffers = 0;
+    void iteratorsThatTakeTurnsKeepSmallBuffersAndStopReopening() {
+        int count = 4000;
+        byte[] bytes = batch(Compression.ZSTD, count);
+        List<Iterator<Record>> iterators =
+                Stream.generate(() -> start(bytes)).limit(MAX_IDLE + 36).toList();
+        Iterator<Record> measured = iterators.getFirst();
 
-        while (records.hasNext()) {
-            if (Allocation.once(records::next) > 50_000) {
-                buffers++;
-                for (int i = 0; i < MAX_IDLE; i++) {
-                    var _ = IdleDecompressors.add(InputStream.nullInputStream());
-                }
+        for (int i = 1; i < count; i++) {
+            if (i == count / 2) {
+                // From now on, an iterator that reopens its decompressor fails.
+                bytes[CompressedBatches.HEADER] ^= 1;
             }
+            long allocated = Allocation.once(measured::next);
+            // The first reads also load classes.
+            assertTrue(i < count / 4 || allocated < 200_000, allocated + " bytes at record " + i);
+            iterators.stream().skip(1).forEach(Iterator::next);
         }
 
-        assertTrue(buffers > 2 && buffers < 12, buffers + " buffers");
+        iterators.forEach(records -> assertFalse(records.hasNext()));
+    }
+
+    @Test
+    void anAbandonedIteratorAlsoLosesADecompressorThatItHasReopened() {
+        byte[] bytes = batch(Compression.ZSTD, 2000);
+        Iterator<Record> records = start(bytes);
+        addIdleStreams(MAX_IDLE, 0);
+        for (int i = 1; i < 500; i++) {
+            assertEquals(value(i), records.next().value());
+        }
+
+        addIdleStreams(2 * MAX_IDLE, 1);
+        bytes[CompressedBatches.HEADER] ^= 1;
+
+        assertThrows(CorruptBatchException.class, () -> records.forEachRemaining(_ -> {}));
+    }
+
+    private static void addIdleStreams(int count, int reopenings) {
+        for (int i = 0; i < count; i++) {
+            var _ = IdleDecompressors.add(InputStream.nullInputStream(), reopenings);
+        }
     }
 
     private static Iterator<Record> start(byte[] batch) {
