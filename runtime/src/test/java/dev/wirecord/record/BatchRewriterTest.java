@@ -41,7 +41,10 @@ class BatchRewriterTest {
     void rejectsRecordsThatTheHeaderDoesNotCount() {
         Records records = Records.of(batch(Compression.NONE, 1, concat(RECORD, RECORD)));
 
-        assertThrows(CorruptBatchException.class, () -> records.filter(record -> true));
+        assertEquals(
+                "record count is 1, but trailing bytes follow the last record",
+                assertThrows(CorruptBatchException.class, () -> records.filter(record -> true))
+                        .reason());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.wirecord.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.wirecord.error.CorruptBatchException;
@@ -29,8 +30,15 @@ final class Batches {
         return bytes;
     }
 
-    /** Reads everything, with objects and without, and requires that both fail alike. */
+    /** Requires a failure that is not a checksum's, which would hide the fault that a test has built in. */
     static CorruptBatchException assertCorrupt(Records records) {
+        CorruptBatchException error = failureOf(records);
+        assertFalse(error.reason().startsWith("checksum mismatch"), "the test's records need a valid checksum");
+        return error;
+    }
+
+    /** Reads everything, with objects and without, and requires that both fail alike. */
+    static CorruptBatchException failureOf(Records records) {
         CorruptBatchException withObjects = assertThrows(
                 CorruptBatchException.class,
                 () -> records.forEach(batch -> batch.forEach(Record::headers)),

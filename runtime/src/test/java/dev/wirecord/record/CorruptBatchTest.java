@@ -76,7 +76,9 @@ class CorruptBatchTest {
         byte[] bytes = twoRecords();
         bytes[MAGIC] = 3;
 
-        assertCorrupt(Records.of(bytes, 0, 20));
+        assertEquals(
+                "magic must be from 0 to 2, but was 3",
+                assertCorrupt(Records.of(bytes, 0, 20)).reason());
     }
 
     @Test
