@@ -230,7 +230,7 @@ class IndependentCallsTest extends ServiceFixture {
                     () -> metrics.stream().anyMatch(each -> each.outcome() == RequestMetrics.Outcome.TIMED_OUT));
             List<Integer> expected = List.of(ApiKeys.API_VERSIONS, Jobs.API_KEY);
             assertEquals(expected, metrics.stream().map(RequestMetrics::apiKey).toList());
-            assertEquals(expected, filteredKeys);
+            assertEquals(List.of(Jobs.API_KEY), filteredKeys);
             assertEquals(
                     expected,
                     client.versions().stream().map(ApiVersionRange::apiKey).toList());

@@ -16,8 +16,8 @@ public interface CallContext extends RequestContext {
      * return poll;
      * }</pre>
      *
-     * <p>This is only a signal. The handler is not interrupted, its stage is not cancelled, and the call still counts towards
-     * the in-flight limits. If the handler then fails with a {@link java.util.concurrent.CancellationException}, nothing is
+     * <p>This is only a signal. The handler is not interrupted, and its stage is not cancelled. A cancelled call of {@link
+     * Filter#serve} still counts towards the in-flight limits, whereas one of {@link Filter#serveBlocking} ends at once. If the handler then fails with a {@link java.util.concurrent.CancellationException}, nothing is
      * logged, and the call ends as after a timeout. A response can be lost although the callback has not run.
      *
      * @param callback can run on any thread, and must not block; an exception is logged

@@ -20,15 +20,20 @@ public record RequestMetrics(
 
     /** How a request ended. */
     public enum Outcome {
-        /** The client got a response. Error codes inside it are not inspected. */
+        /** The client got a response that is not a rejection. Error codes inside a record are not inspected. */
         RESPONDED,
         /** The request was handled and expects no response: Produce with {@code acks=0}. */
         NO_RESPONSE,
         /** A filter or handler failed, or the request could not be decoded. The client got an error or was disconnected. */
         FAILED,
-        /** The filters exceeded their timeout, or a handler stopped because its call was cancelled. The client was disconnected or, for a few APIs, got REQUEST_TIMED_OUT. */
+        /** The filters exceeded their timeout, or the call ended because it was cancelled. The client was disconnected or, for a few APIs, got REQUEST_TIMED_OUT. */
         TIMED_OUT,
         /** The connection closed instead of a response. */
-        DISCONNECTED
+        DISCONNECTED,
+        /**
+         * The client got the error with which a filter or handler {@linkplain FilterContext#reject rejected} the whole request. That
+         * includes the calls that an overloaded handler throttles, and the calls of custom APIs that an upstream server rejects.
+         */
+        REJECTED
     }
 }

@@ -5,6 +5,7 @@ import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.error.KafkaCodecException;
+import dev.wirecord.net.internal.StaleCodecs;
 import dev.wirecord.schema.Versions;
 import java.util.Arrays;
 import java.util.List;
@@ -34,6 +35,9 @@ final class RequestSnapshot<T> {
         MessageCodec<?> codec = registry.codec(request.getClass());
         int version = registry.negotiate(List.of(new ApiVersionRange(codec.apiKey(), 0, Versions.MAX)))
                 .bestFor(request);
+        // The copy is made by encoding and decoding.
+        StaleCodecs.checkEncoding(codec, request, version);
+        StaleCodecs.checkDecoding(codec);
         return new RequestSnapshot<>(codec, version, request);
     }
 

@@ -1,6 +1,7 @@
 package dev.wirecord.net.internal.dispatch;
 
 import dev.wirecord.net.internal.Monitors;
+import dev.wirecord.net.internal.limits.HeapGuard;
 import dev.wirecord.net.internal.transport.Deadline;
 import java.net.ProtocolException;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.wirecord.net.internal.dispatch;
+package dev.wirecord.net.internal.limits;
 
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
  * that before it would throw OutOfMemoryError, so a complete reserve proves that the heap has capacity. A cleared
  * reserve does not prove the opposite, because the JVM may also clear it earlier.
  */
-final class HeapGuard {
+public final class HeapGuard {
     private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
     /** Below this total, responses are not what fills the heap. */
-    static final long MIN_RESPONSE_BYTES = MAX_HEAP_BYTES / 16;
+    public static final long MIN_RESPONSE_BYTES = MAX_HEAP_BYTES / 16;
 
     /** The heap that stays free for the handlers that are still running. */
     private static final long RESERVE_BYTES = MAX_HEAP_BYTES / 16;
@@ -31,6 +31,7 @@ final class HeapGuard {
     private SoftReference<List<byte[]>> reserve = new SoftReference<>(null);
     private long limitBytes;
     private long limitEnd = System.nanoTime();
+    private long fullEnd = System.nanoTime();
 
     /**
      * Returns whether a response leaves enough heap for the handlers that are still running.
@@ -39,9 +40,9 @@ final class HeapGuard {
      * @param heldBytes the size of all other unsent responses
      * @param hasBacklog false lets the response use a part of the reserve
      */
-    synchronized boolean canKeep(int size, int copyBytes, long heldBytes, boolean hasBacklog) {
+    public synchronized boolean canKeep(int size, int copyBytes, long heldBytes, boolean hasBacklog) {
         if (System.nanoTime() - limitEnd >= 0) {
-            long missing = freeBytes() >= 2 * RESERVE_BYTES + copyBytes ? 0 : measureMissing(RESERVE_BYTES + copyBytes);
+            long missing = missingFor(copyBytes);
             if (missing == 0) {
                 return true;
             }
@@ -49,6 +50,20 @@ final class HeapGuard {
             limitEnd = System.nanoTime() + LIMIT_NANOS;
         }
         return heldBytes + size <= limitBytes + (hasBacklog ? 0 : RESERVE_BYTES / 2);
+    }
+
+    /** Returns whether the heap can provide some bytes beside the reserve. If it cannot, that result applies for a while. */
+    public synchronized boolean canAllocate(long bytes) {
+        if (System.nanoTime() - fullEnd < 0) {
+            return false;
+        }
+        boolean fits = missingFor(bytes) == 0;
+        fullEnd = System.nanoTime() + (fits ? 0 : LIMIT_NANOS);
+        return fits;
+    }
+
+    private long missingFor(long bytes) {
+        return freeBytes() >= 2 * RESERVE_BYTES + bytes ? 0 : measureMissing(RESERVE_BYTES + bytes);
     }
 
     private static long freeBytes() {
