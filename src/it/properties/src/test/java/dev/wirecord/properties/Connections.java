@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.codec.Input;
+import dev.wirecord.io.Input;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.codec.MessageCodec;
-import dev.wirecord.codec.Output;
+import dev.wirecord.io.Output;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.net.KafkaConnection;
