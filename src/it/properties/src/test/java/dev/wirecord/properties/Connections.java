@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.io.Input;
 import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.codec.MessageCodec;
-import dev.wirecord.io.Output;
 import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestHeader;
+import dev.wirecord.io.Input;
+import dev.wirecord.io.Output;
 import dev.wirecord.net.KafkaConnection;
 import dev.wirecord.net.KafkaProxy;
 import dev.wirecord.net.KafkaServer;
