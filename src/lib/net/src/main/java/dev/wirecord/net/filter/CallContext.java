@@ -17,8 +17,9 @@ public interface CallContext extends RequestContext {
      * }</pre>
      *
      * <p>This is only a signal. The handler is not interrupted, and its stage is not cancelled. A cancelled call of {@link
-     * Filter#serve} still counts towards the in-flight limits, whereas one of {@link Filter#serveBlocking} ends at once. If the handler then fails with a {@link java.util.concurrent.CancellationException}, nothing is
-     * logged, and the call ends as after a timeout. A response can be lost although the callback has not run.
+     * Filter#serve} still counts towards the in-flight limits, whereas one of {@link Filter#serveBlocking} ends at once. If the
+     * handler then fails with a {@link java.util.concurrent.CancellationException}, nothing is logged, and the call ends as after a
+     * timeout. A response can be lost although the callback has not run.
      *
      * @param callback can run on any thread, and must not block; an exception is logged
      * @throws IllegalStateException if the caller is not a handler of {@link Filter#serve} or {@link Filter#serveBlocking}

@@ -74,8 +74,7 @@ public final class ApiChecksums {
                 + describe(registry.response(apiKey).schema(), version);
     }
 
-    /** Lists the untagged fields of one message in one version. */
-    public static String describe(MessageSchema message, int version) {
+    private static String describe(MessageSchema message, int version) {
         return (message.isFlexible(version) ? "flexible" : "")
                 + new Layout(message.flexible(), version).struct(message.body(), /* isElement= */ false);
     }

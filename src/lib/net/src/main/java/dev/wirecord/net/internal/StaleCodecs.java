@@ -36,8 +36,9 @@ public final class StaleCodecs {
         }
     }
 
-    /** Skips the catalog, whose records are in one jar with their codecs. Reflection would only delay the first request. */
-    private static @Nullable StaleCodec find(MessageCodec<?> codec) {
+    /** Returns what has changed in a codec's classes, or null if they match it. */
+    public static @Nullable StaleCodec find(MessageCodec<?> codec) {
+        // The catalog has its records in one jar with their codecs. Reflection would only delay the first request.
         return codec.recordType().getPackageName().equals(CATALOG_PACKAGE) ? null : StaleCodec.of(codec);
     }
 }

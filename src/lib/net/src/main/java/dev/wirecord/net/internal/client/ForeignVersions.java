@@ -1,7 +1,6 @@
 package dev.wirecord.net.internal.client;
 
 import dev.wirecord.codec.CodecRegistry;
-import dev.wirecord.error.UnsupportedVersionException;
 import dev.wirecord.kafka.ApiVersionsResponse.ApiVersion;
 import dev.wirecord.net.internal.ApiChecksums;
 import dev.wirecord.schema.Versions;
@@ -9,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the versions that have other fields on a server than on its client. A call would mix up values there. Thread-safe. */
 final class ForeignVersions {
@@ -31,12 +29,9 @@ final class ForeignVersions {
         }
     }
 
-    /** Returns the failure of a request that must not be sent, or null. */
-    @Nullable UnsupportedVersionException failure(int apiKey, int version) {
-        String message = checksums.containsKey(apiKey)
-                ? errors.computeIfAbsent(apiKey, this::compare).get(version)
-                : null;
-        return message == null ? null : new UnsupportedVersionException(message);
+    /** Returns the error message for each version of an API that must not be sent. */
+    Map<Integer, String> errors(int apiKey) {
+        return checksums.containsKey(apiKey) ? errors.computeIfAbsent(apiKey, this::compare) : Map.of();
     }
 
     private Map<Integer, String> compare(int apiKey) {
