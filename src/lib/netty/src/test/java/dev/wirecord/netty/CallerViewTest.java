@@ -3,6 +3,7 @@ package dev.wirecord.netty;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -81,8 +82,8 @@ class CallerViewTest extends ServiceFixture {
         KafkaServer server = KafkaServer.service().filter(jobs.handler()).start();
         try (KafkaConnection client = KafkaConnection.open(server.address())) {
             server.close();
-            Throwable shared = assertThrows(ExecutionException.class, client.send(new JobRequest(1))::get)
-                    .getCause();
+            IOException shared = assertInstanceOf(IOException.class, assertThrows(ExecutionException.class, client.send(new JobRequest(1))::get)
+                    .getCause());
             StackTraceElement[] sharedTrace = shared.getStackTrace();
 
             IOException failure = assertThrows(IOException.class, () -> client.call(new JobRequest(1)));

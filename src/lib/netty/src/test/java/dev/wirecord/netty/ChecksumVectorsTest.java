@@ -40,7 +40,7 @@ class ChecksumVectorsTest extends ServiceFixture {
             int count,
             @KafkaField(versions = "1+", ignorable = true) Optional<Place> place,
             @KafkaField(versions = "1+", ignorable = true) Map<String, Long> prices,
-            @KafkaField(versions = "1+", ignorable = true) byte[] photo) {
+            @KafkaField(versions = "1+", ignorable = true) ByteBuffer photo) {
         record Place(String city) {}
     }
     // end::api[]

@@ -18,7 +18,7 @@ import dev.wirecord.netty.Jobs.JobResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -80,11 +80,8 @@ class OwnRejectionTest extends ServiceFixture {
 
     @Test
     void anUnusedRejectionRejectsNothing() {
-        Filter handler = serve(context -> {
-            CompletionStage<JobResponse> otherwise = context.reject(DENIED);
-            return Optional.<CompletionStage<JobResponse>>of(completedFuture(CACHED))
-                    .orElse(otherwise);
-        });
+        Map<Integer, CompletionStage<JobResponse>> cache = Map.of(1, completedFuture(CACHED));
+        Filter handler = serve(context -> cache.getOrDefault(1, context.reject(DENIED)));
 
         assertEquals(CACHED, call(Host.SERVER, handler).join());
     }

@@ -15,6 +15,7 @@ import dev.wirecord.support.JdkCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +49,7 @@ class ResponseBurstTest extends SocketFixture {
     record ImageRequest(Step step) implements KafkaRequest<ImageResponse> {}
 
     @KafkaMessage(apiKey = 1892)
-    record ImageResponse(int waiting, byte[] image) {}
+    record ImageResponse(int waiting, ByteBuffer image) {}
 
     /** The service, which runs in another JVM. */
     static final class Images {
@@ -66,7 +67,7 @@ class ResponseBurstTest extends SocketFixture {
                     database.countDown();
                 }
                 boolean isLarge = request.step() == Step.WAIT || request.step() == Step.RESPOND;
-                return new ImageResponse(waiting.get(), new byte[isLarge ? RESPONSE_BYTES : 0]);
+                return new ImageResponse(waiting.get(), ByteBuffer.allocate(isLarge ? RESPONSE_BYTES : 0));
             });
             try (KafkaServer server = KafkaServer.service()
                     .filterTimeout(Duration.ofMinutes(4))
@@ -98,7 +99,7 @@ class ResponseBurstTest extends SocketFixture {
                 await(
                         "a large response",
                         () -> respond(client, Step.RESPOND)
-                                .filter(response -> response.image().length == RESPONSE_BYTES)
+                                .filter(response -> response.image().remaining() == RESPONSE_BYTES)
                                 .isPresent());
             }
         } finally {
