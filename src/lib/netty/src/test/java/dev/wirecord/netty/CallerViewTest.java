@@ -82,8 +82,10 @@ class CallerViewTest extends ServiceFixture {
         KafkaServer server = KafkaServer.service().filter(jobs.handler()).start();
         try (KafkaConnection client = KafkaConnection.open(server.address())) {
             server.close();
-            IOException shared = assertInstanceOf(IOException.class, assertThrows(ExecutionException.class, client.send(new JobRequest(1))::get)
-                    .getCause());
+            IOException shared = assertInstanceOf(
+                    IOException.class,
+                    assertThrows(ExecutionException.class, client.send(new JobRequest(1))::get)
+                            .getCause());
             StackTraceElement[] sharedTrace = shared.getStackTrace();
 
             IOException failure = assertThrows(IOException.class, () -> client.call(new JobRequest(1)));
