@@ -15,6 +15,9 @@ import dev.wirecord.frame.Frames;
 import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.frame.ResponseFrame;
+import dev.wirecord.io.ByteReader;
+import dev.wirecord.io.ReadLimits;
+import dev.wirecord.io.ReadProfile;
 import dev.wirecord.type.TaggedField;
 import dev.wirecord.type.TaggedFields;
 import java.nio.ByteBuffer;
@@ -25,17 +28,23 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** What was decoded shares the buffer that it came from, and a copy of it does not. */
+/** A decoded message shares memory with its buffer only on request, and a copy of it never does. */
 class CopiedFramesTest {
 
     private static final byte OTHER = 0x55;
 
     private final CodecRegistry registry = CodecRegistry.of(new KafkaCodecs());
-    private final Frames frames = new Frames(registry);
+    private final Frames frames = new Frames(registry).withViews();
 
     /** Bytes as a ByteBuffer, and tagged fields in header and body. */
     private RequestFrame<?> decoded(ByteBuffer buffer) {
+        return decoded(frames, buffer);
+    }
+
+    private RequestFrame<?> decoded(Frames reader, ByteBuffer buffer) {
         TaggedFields unknown = TaggedFields.of(List.of(TaggedField.of(99, (byte) 1, (byte) 2)));
         RequestHeader header = new RequestHeader((short) 36, (short) 2, 1, "me", unknown);
         SaslAuthenticateRequest request = new SaslAuthenticateRequestBuilder()
@@ -43,11 +52,11 @@ class CopiedFramesTest {
                 .unknownTaggedFields(unknown)
                 .build();
         buffer.put(frames.encodeRequest(header, request)).flip();
-        return frames.decodeRequest(buffer);
+        return reader.decodeRequest(buffer);
     }
 
     @Test
-    void aHeapBufferIsShared() {
+    void viewsShareAHeapBuffer() {
         ByteBuffer buffer = ByteBuffer.allocate(100);
         RequestFrame<?> frame = decoded(buffer);
         RequestFrame<?> copy = frames.copy(frame);
@@ -61,16 +70,52 @@ class CopiedFramesTest {
         assertEquals(decoded(ByteBuffer.allocate(100)), copy);
     }
 
+    @ParameterizedTest
+    @CsvSource({"STRICT, false", "STRICT, true", "KAFKA, false", "KAFKA, true"})
+    void aFrameOutlivesItsBuffer(ReadProfile profile, boolean isDirect) {
+        ByteBuffer buffer = isDirect ? ByteBuffer.allocateDirect(100) : ByteBuffer.allocate(100);
+        Frames copying = new Frames(registry, profile, ReadLimits.DEFAULT);
+        RequestFrame<?> frame = decoded(copying, buffer);
+        RequestHeader header = copying.decodeRequestHeader(buffer.rewind());
+
+        overwrite(buffer);
+
+        assertEquals(decoded(ByteBuffer.allocate(100)), frame);
+        assertEquals(frame.header(), header);
+    }
+
     @Test
-    void aDirectBufferIsNot() {
-        ByteBuffer buffer = ByteBuffer.allocateDirect(100);
-        RequestFrame<?> frame = decoded(buffer);
+    void aBodyOutlivesItsHeapBuffer() {
+        // The codec of the response has the path for small bodies.
+        assertOutlivesItsBuffer(
+                registry.codec(HeartbeatResponse.class).at(4),
+                new HeartbeatResponseBuilder()
+                        .unknownTaggedFields(TaggedFields.of(TaggedField.of(99, (byte) 1, (byte) 2)))
+                        .build());
+        VersionedCodec<ProduceRequest> produce =
+                registry.codec(ProduceRequest.class).at(9);
+        assertOutlivesItsBuffer(
+                produce, produce.decode(SmallestMessage.body(produce.codec().schema(), 9)));
+    }
+
+    private static <T> void assertOutlivesItsBuffer(VersionedCodec<T> codec, T message) {
+        ByteBuffer buffer = ByteBuffer.wrap(codec.codec().encodeWithVersion(message, codec.version()));
+        List<T> decoded = List.of(
+                codec.codec().decodeWithVersion(buffer),
+                codec.decode(buffer.position(Short.BYTES)),
+                codec.read(ByteReader.of(buffer.position(Short.BYTES))),
+                codec.read(ByteReader.of(buffer, ReadProfile.KAFKA, ReadLimits.DEFAULT)));
+
+        overwrite(buffer);
+
+        assertEquals(List.of(message, message, message, message), decoded);
+    }
+
+    private static void overwrite(ByteBuffer buffer) {
         buffer.clear();
         while (buffer.hasRemaining()) {
             buffer.put(OTHER);
         }
-
-        assertEquals(decoded(ByteBuffer.allocate(100)), frame);
     }
 
     @TestFactory

@@ -64,6 +64,7 @@ class ExistingFormatsPageTest {
         Path source = Files.writeString(directory.resolve("Listings.java"), """
                 import dev.wirecord.annotation.*;
                 import dev.wirecord.codec.MessageCodec;
+                import dev.wirecord.io.ByteReader;
                 import dev.wirecord.type.*;
                 import java.nio.ByteBuffer;
                 import java.util.*;
@@ -198,7 +199,6 @@ class ExistingFormatsPageTest {
                 ConsumerProtocol.deserializeAssignment(newer.duplicate()).partitions());
         assertThrows(UnsupportedVersionException.class, () -> codec.decodeWithVersion(newer));
         assertEquals(value, call("decodeKnownFields", codec, newer));
-        assertEquals(5, newer.remaining());
     }
 
     @SuppressWarnings("unchecked") // The records exist only at run time.

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.codec.VersionedCodec;
 import dev.wirecord.error.KafkaCodecException;
-import dev.wirecord.io.ByteReader;
 import dev.wirecord.io.ReadLimits;
 import dev.wirecord.io.ReadProfile;
 import dev.wirecord.oracle.bridge.RecordMessage;
@@ -93,9 +92,9 @@ class SmallBodiesTest {
                 .put(2 * PADDING, body)
                 .slice(PADDING, PADDING + body.length)
                 .position(PADDING);
-        ByteReader reader = ByteReader.of(buffer);
-        assertEquals(outcome(() -> codec.read(reader)), outcome(() -> codec.decode(buffer)), input);
-        assertEquals(PADDING + reader.offset(), buffer.position(), input);
+        Object expected = outcome(() -> codec.decode(body, ReadProfile.STRICT, ReadLimits.DEFAULT));
+        assertEquals(expected, outcome(() -> codec.decode(buffer)), input);
+        assertEquals(expected instanceof String ? PADDING : buffer.limit(), buffer.position(), input);
     }
 
     /** Returns the value, or the text of the error, which has its field and offset. */

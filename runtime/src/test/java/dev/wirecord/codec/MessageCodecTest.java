@@ -158,20 +158,25 @@ class MessageCodecTest {
     }
 
     @Test
-    void aBufferIsLeftBehindTheMessage() {
-        ByteBuffer buffer = hexBuffer("55 0002 6869 66").position(1);
+    void aBufferIsLeftAtItsLimit() {
+        ByteBuffer heap = hexBuffer("55 0002 6869").position(1);
 
-        assertEquals(new PingRequest("hi", 0), codec.at(0).decode(buffer));
-        assertEquals(5, buffer.position());
-        assertEquals(6, buffer.limit());
+        for (ByteBuffer buffer : new ByteBuffer[] {heap.asReadOnlyBuffer(), heap}) {
+            assertEquals(new PingRequest("hi", 0), codec.at(0).decode(buffer));
+            assertEquals(5, buffer.position());
+        }
     }
 
     @Test
-    void aReadOnlyBufferIsLeftBehindTheMessageToo() {
-        ByteBuffer buffer = hexBuffer("55 0002 6869 66").position(1).asReadOnlyBuffer();
+    void aBufferWithTrailingBytesIsRejected() {
+        ByteBuffer heap = hexBuffer("55 0002 6869 66").position(1);
 
-        assertEquals(new PingRequest("hi", 0), codec.at(0).decode(buffer));
-        assertEquals(5, buffer.position());
+        for (ByteBuffer buffer : new ByteBuffer[] {heap.asReadOnlyBuffer(), heap}) {
+            MalformedMessageException error = assertThrows(
+                    MalformedMessageException.class, () -> codec.at(0).decode(buffer));
+            assertEquals("trailing bytes after the message", error.reason());
+            assertEquals(1, buffer.position());
+        }
     }
 
     @Test

@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Decodes Produce requests and Fetch responses, header included, from direct buffers. Neither side copies records. */
+/** Decodes Produce requests and Fetch responses, header included, from buffers. kafka-clients never copies records. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -66,11 +66,19 @@ public class DirectBuffers {
     @Param
     public Shape shape;
 
+    /** Whether the buffers are direct. */
+    @Param({"true", "false"})
+    public boolean direct;
+
+    /** Whether our side returns the records as views instead of copies. */
+    @Param({"true", "false"})
+    public boolean views;
+
     /** How often other messages are encoded and decoded first, on the heap. */
     @Param("2000")
     public int profile;
 
-    private final Frames frames = new Frames(CodecRegistry.of(new KafkaCodecs())).withViews();
+    private Frames frames = new Frames(CodecRegistry.of(new KafkaCodecs()));
     private final ByteBuffer[] buffers = new ByteBuffer[SLOTS];
     private int at;
 
@@ -80,13 +88,14 @@ public class DirectBuffers {
     /** Builds the profile and the frames, and verifies that both sides decode the message that was encoded. */
     @Setup(Level.Trial)
     public void setUp() {
+        frames = views ? frames.withViews() : frames;
         FrameProfile.make(frames, profile);
         for (int i = 0; i < SLOTS; i++) {
             Object message = shape.message(Draw.ascii(i));
             byte[] frame = shape.api == ApiKeys.PRODUCE
                     ? frames.encodeRequest(new RequestHeader(shape.api.id, shape.version, i, "producer-1"), message)
                     : frames.encodeResponse(shape.api.id, shape.version, new ResponseHeader(i), message);
-            buffers[i] = ByteBuffer.allocateDirect(frame.length).put(frame);
+            buffers[i] = direct ? ByteBuffer.allocateDirect(frame.length).put(frame) : ByteBuffer.wrap(frame);
             Object ours = readOurs(buffers[i].rewind());
             KafkaOutput kafka = new KafkaOutput(frame.length);
             Message theirs = readKafka(buffers[i].rewind());

@@ -30,7 +30,7 @@ final class GatewayFrame {
     private static final CodecRegistry REGISTRY = CodecRegistry.of(new KafkaCodecs());
     private static final EntityMapper PREFIX = (type, name) -> "tenant-a." + name;
 
-    private final Frames frames = new Frames(REGISTRY);
+    private final Frames frames = new Frames(REGISTRY).withViews();
     private final Entities entities = new Entities(REGISTRY);
     private final BrokerAddresses addresses =
             new BrokerAddresses(REGISTRY, broker -> broker.at("gateway.example.com", 19092 + broker.nodeId()));

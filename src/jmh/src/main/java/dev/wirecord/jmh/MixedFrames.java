@@ -51,9 +51,9 @@ public class MixedFrames {
         /** Fills the buffers, and verifies that both sides decode the messages that were encoded. */
         @Setup(Level.Trial)
         public void setUp() {
-            Frames plain = newFrames();
-            frames = memory == Memory.DIRECT ? plain.withViews() : plain;
-            Exchange[] exchanges = exchanges(plain);
+            // kafka-clients does not copy records either.
+            frames = newFrames().withViews();
+            Exchange[] exchanges = exchanges(frames);
             for (int i = 0; i < SLOTS; i++) {
                 Exchange exchange = exchanges[i];
                 requests[i] = buffer(exchange.encodeRequest(frames));

@@ -9,6 +9,7 @@ import dev.wirecord.annotation.KafkaMessage;
 import dev.wirecord.annotation.MessageType;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.MalformedMessageException;
+import dev.wirecord.io.ByteReader;
 import dev.wirecord.record.Records;
 import dev.wirecord.support.Allocation;
 import dev.wirecord.type.TaggedField;
@@ -82,20 +83,20 @@ class DetachedTest {
                 .flip()
                 .order(ByteOrder.LITTLE_ENDIAN);
 
+        ByteReader reader = ByteReader.of(bodies);
         List<Parcel> decoded =
-                Stream.generate(() -> CODEC.at(0).decode(bodies)).limit(count).toList();
+                Stream.generate(() -> CODEC.at(0).read(reader)).limit(count).toList();
         memory.put(0, new byte[size]);
 
-        assertEquals(size, bodies.position());
+        assertEquals(size, reader.offset());
         decoded.forEach(parcel -> assertArrayEquals(body, CODEC.at(0).encode(parcel)));
     }
 
     @Test
-    void theRestOfABufferIsNotCopied() {
-        ByteBuffer bodies =
-                ByteBuffer.allocateDirect(1_000_000).put(0, CODEC.at(0).encode(parcel("box")));
+    void onlyTheValuesOfAHeapBufferAreCopied() {
+        ByteBuffer bodies = ByteBuffer.allocate(1_000_000).put(0, CODEC.at(0).encode(parcel("box")));
 
-        Allocation.assertBelow(5_000, () -> CODEC.at(0).decode(bodies.rewind()));
+        Allocation.assertBelow(5_000, () -> CODEC.at(0).read(ByteReader.of(bodies)));
     }
 
     @Test
