@@ -55,7 +55,8 @@ final class HostNameVerification extends ChannelOutboundHandlerAdapter {
                 throw cannotVerify("the SslHandler has no host, and the broker's address has no name");
             }
             // An engine's host cannot be set later, but it verifies the server name instead if it has one.
-            parameters.setServerNames(List.of(new SNIHostName(host)));
+            // A server name has no trailing dot (RFC 6066), unlike an absolute host name.
+            parameters.setServerNames(List.of(new SNIHostName(host.replaceFirst("\\.$", ""))));
         }
         if (SessionResumption.hasStarted(tls)) {
             throw cannotVerify("the TLS handshake has started before the connect");

@@ -60,8 +60,10 @@ class HostNameVerificationTest extends KafkaApiFixture {
         SslContext tls = clientContext(provider, algorithm);
 
         assertTrue(isRelayed("localhost", adding(tls.newHandler(ByteBufAllocator.DEFAULT))));
+        assertTrue(isRelayed("localhost.", adding(tls.newHandler(ByteBufAllocator.DEFAULT))));
         assertFalse(isRelayed("other.test", adding(tls.newHandler(ByteBufAllocator.DEFAULT))));
-        assertEquals(1, requests.get());
+        assertFalse(isRelayed("other.test.", adding(tls.newHandler(ByteBufAllocator.DEFAULT))));
+        assertEquals(2, requests.get());
     }
 
     @ParameterizedTest
