@@ -1,7 +1,7 @@
 package dev.wirecord.net.rule;
 
 import dev.wirecord.conversation.KafkaError;
-import dev.wirecord.net.internal.InjectedError;
+import dev.wirecord.net.internal.Action;
 import dev.wirecord.net.internal.RuleInput;
 import dev.wirecord.schema.EntityType;
 import java.time.Duration;
@@ -83,11 +83,7 @@ final class Selection {
 
     /** Creates the action that fails the selected topics, else the selected groups, else the whole request. */
     <Q, R> Action<Q, R> failure(KafkaError error, boolean isAfterHandling) {
-        if (topics.isEmpty() && groups.isEmpty() && !isAfterHandling) {
-            return new Action.Fail<>(error);
-        }
-        return new Action.Answer<>(
-                new InjectedError<R>(error, Set.copyOf(topics), Set.copyOf(groups), isAfterHandling));
+        return new Action.Fail<>(error, Set.copyOf(topics), Set.copyOf(groups), isAfterHandling);
     }
 
     /** Returns the selectors as they were written, each after a comma, and the count. */

@@ -1,5 +1,6 @@
 package dev.wirecord.net.rule;
 
+import dev.wirecord.net.internal.Decision;
 import dev.wirecord.net.internal.RuleInput;
 import dev.wirecord.schema.EntityType;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package dev.wirecord.net.rule;
+package dev.wirecord.net.internal;
 
 import java.time.Duration;
 
