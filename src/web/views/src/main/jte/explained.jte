@@ -15,6 +15,6 @@
 @template.legend(legend = LegendEntry.of(views))
 @endif
 @for(var view : views)
-@template.message(message = view)
+@template.message(message = view, form = form)
 @endfor
 @template.pager(pager = pager, form = form, isTop = false)

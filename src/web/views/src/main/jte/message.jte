@@ -1,6 +1,7 @@
 @import dev.wirecord.explorer.site.MessageView
 @import gg.jte.support.ForSupport
 @param MessageView message
+@param String form = null
 !{var id = message.id();}
 !{var anchors = message.anchors();}
 <section class="message@if(message.isLong()) long@endif@if(message.size() > 1 << 20) far@endif" id="${id}" aria-labelledby="${id}-heading" data-schema="${message.schemaOf()}">
@@ -45,7 +46,7 @@
 <h3 class="hidden" id="${id}-fields">Object tree</h3>
 <div class="tree code" role="tree" id="${id}-tree" aria-labelledby="${id}-fields" tabindex="-1">
 @for(var row : message.tree())
-<div role="treeitem" id="${anchors.take(row.field())}" aria-level="${row.level()}" class="${row.section()}@if(row.failed()) failed@endif" data-part="${row.part()}" data-bytes="${row.offset()}-${row.end()}" data-field="${row.field().isEmpty() ? null : row.field()}" data-value="${row.wholeValue()}" data-hex="${row.hex()}"><span class="name"><i aria-hidden="true">${row.branch()}</i><b>${row.name()}</b></span> <span class="cells"><span class="type">${row.type()}</span> <span class="value">${row.value()}</span> <span class="place">${row.place()}</span> <span class="note">${row.note()}</span></span></div>
+<div role="treeitem" id="${anchors.take(row.field())}" aria-level="${row.level()}" class="${row.section()}@if(row.failed()) failed@endif" data-part="${row.part()}" data-bytes="${row.offset()}-${row.end()}" data-field="${row.field().isEmpty() ? null : row.field()}" data-value="${row.wholeValue()}" data-hex="${row.hex()}"><span class="name"><i aria-hidden="true">${row.branch()}</i><b>${row.name()}</b></span> <span class="cells"><span class="type">${row.type()}</span> <span class="value">${row.value()}</span> <span class="place">${row.place()}</span> <span class="note">@if(row.pages() == null)${row.note()}@else@template.pages(pages = row.pages(), form = form)@endif</span></span></div>
 @endfor
 </div>
 @if(!message.schema().isEmpty())

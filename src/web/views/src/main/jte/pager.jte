@@ -9,7 +9,7 @@
 @if(isTop)
 <span><label>Go to page <input type="number" name="goto" form="${form}" min="1" max="${pager.last() > 0 ? pager.last() : 999_999_999}"></label> <button form="${form}">Go</button></span>
 @endif
-<span><button form="${form}" name="page" value="${pager.page() - 1}" disabled="${pager.page() == 1}">Previous</button> <button form="${form}" name="page" value="${pager.page() + 1}" disabled="${pager.page() == pager.last()}">Next</button></span>
+<span><button form="${form}" name="page" value="${pager.page() - 1}" formnovalidate disabled="${pager.page() == 1}">Previous</button> <button form="${form}" name="page" value="${pager.page() + 1}" formnovalidate disabled="${pager.page() == pager.last()}">Next</button></span>
 </form>
 @elseif(pager.isPartial() && isTop)
 <form class="pager"><span>This overview abridges long lists and values.</span> <button class="all" form="${form}" name="page" value="1">Show all</button></form>

@@ -1,5 +1,6 @@
 package dev.wirecord.explain;
 
+import dev.wirecord.compression.SizeLimitException;
 import dev.wirecord.error.CorruptBatchException;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.MissingLibraryException;
@@ -41,7 +42,10 @@ final class CompressedWalk {
             decompressed(batch.decompressed(), compression, in, inside);
         } catch (CorruptBatchException e) {
             insides.budget().spendOnFailure();
-            tree.mark(in.malformed(e.reason()));
+            Failure failure = tree.mark(in.malformed(e.reason()));
+            if (e.getCause() instanceof SizeLimitException) {
+                tree.current().failure = failure.overLimit();
+            }
         } catch (MissingLibraryException e) {
             tree.current().note = "not decompressed. " + e.getMessage();
         }

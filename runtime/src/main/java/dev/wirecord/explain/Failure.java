@@ -11,11 +11,21 @@ import dev.wirecord.error.MalformedMessageException.Kind;
  * @param kind whether the bytes are too short, too long or wrong in another way
  * @param reason what was expected and what was found
  * @param remaining how many bytes were left from there
+ * @param isOverLimit whether a batch, which may well be valid, exceeds the explainer's decompression limit
  */
-public record Failure(String path, int offset, Kind kind, String reason, int remaining) {
+public record Failure(String path, int offset, Kind kind, String reason, int remaining, boolean isOverLimit) {
+
+    /** Creates a failure that the bytes cause, and not the decompression limit. */
+    public Failure(String path, int offset, Kind kind, String reason, int remaining) {
+        this(path, offset, kind, reason, remaining, false);
+    }
 
     static Failure of(String path, MalformedMessageException error) {
         return new Failure(path, error.offset(), error.kind(), error.reason(), error.remaining());
+    }
+
+    Failure overLimit() {
+        return new Failure(path, offset, kind, reason, remaining, true);
     }
 
     /** The failure in words: path, byte in hex as {@link ByteGrid} counts, reason and what was left. */

@@ -44,20 +44,27 @@ final class HeaderWalk {
 
     private final TreeBuilder tree;
     private final List<Part> parts;
+    private final boolean isTruncated;
 
-    private HeaderWalk(TreeBuilder tree, List<Part> parts) {
+    private HeaderWalk(TreeBuilder tree, List<Part> parts, boolean isTruncated) {
         this.tree = tree;
         this.parts = parts;
+        this.isTruncated = isTruncated;
     }
 
     /** The header of a batch of that format. */
     static HeaderWalk of(RecordBatch batch, TreeBuilder tree) {
-        return new HeaderWalk(tree, batch.magic() < 2 ? MESSAGE_0 : BATCH);
+        return new HeaderWalk(tree, batch.magic() < 2 ? MESSAGE_0 : BATCH, /* isTruncated= */ false);
+    }
+
+    /** Returns the walk for a truncated batch of magic 2, whose checksum cannot be verified. */
+    static HeaderWalk ofTruncated(TreeBuilder tree) {
+        return new HeaderWalk(tree, BATCH, /* isTruncated= */ true);
     }
 
     /** The parts of which all formats have the like. */
     static HeaderWalk upToLength(TreeBuilder tree) {
-        return new HeaderWalk(tree, BATCH.subList(0, 2));
+        return new HeaderWalk(tree, BATCH.subList(0, 2), /* isTruncated= */ false);
     }
 
     /**
@@ -95,11 +102,15 @@ final class HeaderWalk {
     /** The checksum is that of all that stands behind it. */
     private void checksum(ByteReader in, RecordBatch batch) {
         String name = batch.magic() < 2 ? "CRC-32" : "CRC-32C";
-        Checksum checksum = batch.magic() < 2 ? new CRC32() : new CRC32C();
-        checksum.update(in.copy().readByteBuffer(in.remaining()));
         long found = (Long) tree.current().value;
         OpenNode crc = tree.current();
         crc.text = hex(found);
+        if (isTruncated) {
+            crc.note = name + " of the bytes that follow; not verified, because they are truncated";
+            return;
+        }
+        Checksum checksum = batch.magic() < 2 ? new CRC32() : new CRC32C();
+        checksum.update(in.copy().readByteBuffer(in.remaining()));
         crc.note = "valid " + name + " of the bytes that follow";
         if (found != checksum.getValue()) {
             crc.note = "expected " + hex(checksum.getValue()) + ", the " + name + " of the bytes that follow";

@@ -75,11 +75,7 @@ final class Insides {
         int start = end - data.remaining();
         NodeKind kind = field.kind;
         if (kind == NodeKind.RECORDS && beginsWithABatch(field)) {
-            Object topic = field.before(TOPIC);
-            // A custom value can hold batches of its own topic, which would let the input decide the recursion depth.
-            RecordContents contents =
-                    field.isInNestedMessage() ? RecordContents.ofTopic(topic, known()) : settings.contentsOf(topic);
-            new BatchesWalk(this, tree, contents).run(start, end);
+            new BatchesWalk(this, tree, contentsOf(field)).run(start, end);
         } else if (kind == NodeKind.FIELD) {
             MessageSchema schema = carried.find(field);
             if (schema != null
@@ -87,6 +83,19 @@ final class Insides {
                 decodeError(tree, schema, start, end);
             }
         }
+    }
+
+    /** Shows the available content of a records field whose length exceeds the input, which ends at {@code end}. */
+    void explainTruncated(TreeBuilder tree, OpenNode field, int start, int end) {
+        if (beginsWithABatch(field)) {
+            new BatchesWalk(this, tree, contentsOf(field)).runTruncated(start, end);
+        }
+    }
+
+    private RecordContents contentsOf(OpenNode field) {
+        Object topic = field.before(TOPIC);
+        // A custom value can hold batches of its own topic, which would let the input decide the recursion depth.
+        return field.isInNestedMessage() ? RecordContents.ofTopic(topic, known()) : settings.contentsOf(topic);
     }
 
     /** A snapshot is fetched in pieces, of which only the first is sure to begin with a batch. */

@@ -49,7 +49,10 @@ public enum NodeKind {
     SIZE,
     /** The bytes of an unknown tagged field. */
     DATA,
-    /** Where the bytes stop making sense, up to their end; a field that failed keeps its name and type. */
+    /**
+     * Where the bytes stop making sense, up to their end; a field that failed keeps its name and type. A truncated records
+     * field has the batches and records that are complete as its children.
+     */
     ERROR;
 
     /** The kind of the node that a part of a message becomes. */

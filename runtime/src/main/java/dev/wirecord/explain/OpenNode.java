@@ -95,9 +95,12 @@ final class OpenNode {
         return kind == NodeKind.ARRAY ? List.of() : children.soFar();
     }
 
-    /** A field that failed before it had any part is itself the error; otherwise the error stands behind its parts. */
+    /**
+     * A field that failed before it had any part is itself the error; otherwise the error stands behind its parts. A records
+     * field fails at its length, before its batches.
+     */
     MessageNode closeFailed(int end) {
-        if (failure == null || !children.isEmpty()) {
+        if (failure == null || (!children.isEmpty() && kind != NodeKind.RECORDS)) {
             return close(end);
         }
         setValue(null);

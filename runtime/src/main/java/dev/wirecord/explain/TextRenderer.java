@@ -1,5 +1,6 @@
 package dev.wirecord.explain;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -116,7 +117,10 @@ public final class TextRenderer {
     /** An error is never cut; it takes the place of what the field would have been for. */
     private static String note(MessageNode node) {
         if (node.failure() == null) {
-            return DecodeError.is(node) || TypedRecords.isMismatch(node) ? node.note() : cut(node.note());
+            // The note of a key or value is its text, which is on one line and abbreviated already.
+            boolean isText =
+                    node.value() instanceof ByteBuffer && node.note().startsWith("\"") && node.schema() == null;
+            return isText || DecodeError.is(node) || TypedRecords.isMismatch(node) ? node.note() : cut(node.note());
         }
         Failure failure = node.failure();
         return "error at " + new Failure("", failure.offset(), failure.kind(), failure.reason(), failure.remaining());

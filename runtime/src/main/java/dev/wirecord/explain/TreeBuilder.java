@@ -142,6 +142,12 @@ final class TreeBuilder implements WalkVisitor {
             begin(NodeKind.ERROR, "error", null, null, covered);
         }
         current.failure = found;
+        // The offset has moved if the length of the field is complete.
+        if (current.kind == NodeKind.RECORDS
+                && error.kind() == MalformedMessageException.Kind.TRUNCATED
+                && error.offset() > current.offset) {
+            insides.explainTruncated(this, current, error.offset(), offset);
+        }
         while (current != around) {
             leave(current.closeFailed(offset));
         }

@@ -3,7 +3,8 @@ package dev.wirecord.explain;
 /**
  * A range of positions in a tree, for reading a long message in steps. Positions measure how much there is to read: a node
  * takes as many as a row of bytes, plus one for each of its own bytes. They follow the positions of the node's children and
- * of its decompressed tree. The first position is 0.
+ * of its decompressed tree. Compressed bytes share the positions of that tree, so that a window has both. The first position
+ * is 0.
  *
  * @param from the first position; may be negative
  * @param to the position after the last
@@ -37,13 +38,18 @@ public record TreeWindow(long from, long to) {
         return decompressed == null ? length : length + length(decompressed.root());
     }
 
-    /** Returns the number of positions that a node takes itself. Its own bytes are the last ones. */
+    /** Returns the number of positions that a node takes itself. Its own bytes are the last ones, unless they are compressed. */
     public static long ownLength(MessageNode node) {
         if (node.value() instanceof Omitted omitted) {
             return omitted.length();
         }
         // A caller may add a prefix to a tree, which must not shift the other positions.
-        return node.kind() == NodeKind.FRAME ? 0 : length(1, node.ownSize());
+        if (node.kind() == NodeKind.FRAME) {
+            return 0;
+        }
+        MessageTree decompressed = node.decompressed();
+        long shared = decompressed == null ? 0 : length(decompressed.root());
+        return length(1, (int) Math.max(0, node.ownSize() - shared));
     }
 
     static long length(int nodes, int bytes) {

@@ -2,7 +2,9 @@ package dev.wirecord.explain;
 
 import static dev.wirecord.Hex.bytesOf;
 import static dev.wirecord.Hex.hex;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -164,8 +166,33 @@ class RecordsTreeTest {
         assertEquals(
                 "gzip: decompressed size exceeds the limit of 4194304 bytes",
                 records.failure().reason());
+        assertTrue(records.failure().isOverLimit());
         // A buffer that grows to 4 MiB is copied a few times; the 50 MiB are never there.
         Allocation.assertBelow(32 * 1024 * 1024, () -> explain(bomb));
+    }
+
+    @Test
+    void corruptCompressedBytesAreNotOverTheLimit() {
+        byte[] batch = bytes(new RecordBatchBuilder()
+                .compression(Compression.GZIP)
+                .append(0, null, new byte[10])
+                .build());
+        // The first byte after the header is gzip's magic number.
+        batch[61] = 0;
+
+        MessageNode records =
+                field(explain(batch)).children().get(0).child("records").orElseThrow();
+
+        assertFalse(records.failure().isOverLimit());
+    }
+
+    @Test
+    void theLineOfAValueKeepsItsSpaces() {
+        byte[] batch = bytes(new RecordBatchBuilder()
+                .append(0, null, "a     b".getBytes(UTF_8))
+                .build());
+
+        assertTrue(TextRenderer.render(explain(batch)).contains("\"a     b\"\n"));
     }
 
     @Test

@@ -32,6 +32,12 @@ record ExplainForm(String input, MessageChoice choice, int page) {
     /** The hidden field with earlier input that is too long for the text area. */
     static final String KEPT = "kept";
 
+    /** The page that a button of the pager requests. */
+    static final String PAGE = "page";
+
+    /** The number that is typed into "Go to page". */
+    static final String GO_TO = "goto";
+
     /** Some chat and mail programs truncate longer addresses. */
     private static final int LONGEST_LINK = 8000;
 
@@ -70,7 +76,7 @@ record ExplainForm(String input, MessageChoice choice, int page) {
                 fields.get("version").strip(),
                 !fields.get("frame").equals("no"));
         // A button sends its page along with the number that is typed into "Go to page".
-        String page = fields.get("page").isEmpty() ? fields.get("goto") : fields.get("page");
+        String page = fields.get(PAGE).isEmpty() ? fields.get(GO_TO) : fields.get(PAGE);
         return new ExplainForm(input, choice, Pager.parse(page));
     }
 

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,6 +40,7 @@ final class FormParts {
         Map<String, String> values = new HashMap<>();
         // The first delimiter has no line before it.
         int start = delimiter.length - 2;
+        boolean hasFile = false;
         while (start < form.length) {
             int head = indexOf(form, END_OF_HEAD, start);
             int end = indexOf(form, delimiter, head);
@@ -56,11 +58,13 @@ final class FormParts {
                         ? FoundMessages.textOf(Arrays.copyOfRange(form, content, end))
                         : new String(form, content, end - content, StandardCharsets.UTF_8);
                 values.put(isFile ? ExplainForm.INPUT : name.group(1), value);
-                if (isFile) {
-                    values.remove(ExplainForm.KEPT);
-                }
+                hasFile |= isFile;
             }
             start = end + delimiter.length;
+        }
+        if (hasFile) {
+            // These fields belong to the previous input.
+            values.keySet().removeAll(Set.of(ExplainForm.KEPT, ExplainForm.PAGE, ExplainForm.GO_TO));
         }
         return new FormFields(values);
     }

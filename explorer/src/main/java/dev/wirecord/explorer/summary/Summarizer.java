@@ -3,6 +3,7 @@ package dev.wirecord.explorer.summary;
 import dev.wirecord.conversation.Exchange;
 import dev.wirecord.explorer.findings.Diagnoser;
 import dev.wirecord.explorer.findings.Diagnosis;
+import dev.wirecord.explorer.findings.EvidenceCommand;
 import dev.wirecord.explorer.findings.Finding;
 import dev.wirecord.explorer.inspect.ApiDecoders;
 import dev.wirecord.explorer.inspect.ConnectionEvent;
@@ -43,6 +44,11 @@ public final class Summarizer {
     public Summarizer(ApiDecoders decoders, Diagnoser diagnoser) {
         this.decoders = decoders;
         this.diagnoser = diagnoser;
+    }
+
+    /** Returns the formatter of commands that read the same input. */
+    public EvidenceCommand command() {
+        return diagnoser.command();
     }
 
     /** Adds a selected exchange. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,19 +43,22 @@ final class FrameScripts implements Closeable {
      * Writes the frames of an exchange.
      *
      * @param records the decoded records as text; may be empty
+     * @param command returns the command that shows the exchange, for a frame that is stored in part
      * @return their location: the number of the script and the index in it
      */
-    String add(RequestId id, ByteBuffer request, Optional<ByteBuffer> response, String records) throws IOException {
+    String add(
+            RequestId id, ByteBuffer request, Optional<ByteBuffer> response, String records, Supplier<String> command)
+            throws IOException {
         Writer out = script;
         if (out == null || bytesInScript >= SCRIPT_BYTES) {
             out = next();
         }
-        String responseText = response.isPresent() ? text(response.get()) : "null";
+        String responseText = response.isPresent() ? text(response.get(), command) : "null";
         byte[] lines = records.getBytes(StandardCharsets.UTF_8);
         bytes += lines.length;
         String decoded = records.isEmpty() ? "" : "," + literal(lines);
-        out.write("[" + id.apiKey() + "," + id.apiVersion() + "," + text(request) + "," + responseText + decoded
-                + "],\n");
+        out.write("[" + id.apiKey() + "," + id.apiVersion() + "," + text(request, command) + "," + responseText
+                + decoded + "],\n");
         return scripts + "-" + exchangesInScript++;
     }
 
@@ -85,9 +89,9 @@ final class FrameScripts implements Closeable {
 
     /**
      * Returns a frame as a string literal in base64, which cannot break out of the quotes. A frame beyond the limits becomes
-     * an array of its beginning and its captured size.
+     * an array of its beginning, its captured size and the command.
      */
-    private String text(ByteBuffer frame) {
+    private String text(ByteBuffer frame, Supplier<String> command) {
         int size = frame.remaining();
         boolean isLarge = size > limits.wholeFrame();
         boolean isWhole = isLarge ? largeBytes + size <= limits.largeFrames() : size <= maxWholeSize();
@@ -98,7 +102,10 @@ final class FrameScripts implements Closeable {
         } else {
             bytes += kept.length;
         }
-        return isWhole ? literal(kept) : "[" + literal(kept) + "," + size + "]";
+        return isWhole
+                ? literal(kept)
+                : "[" + literal(kept) + "," + size + "," + literal(command.get().getBytes(StandardCharsets.UTF_8))
+                        + "]";
     }
 
     /** Returns the size up to which the next frame is stored completely, unless it is a large one. */

@@ -12,6 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
 
 /** What "Explain bytes" does with dropped files and long uploads. */
 @ExtendWith(InstalledBrowser.class)
@@ -81,5 +84,28 @@ class FileInputTest {
         browser.element("#input").sendKeys(API_VERSIONS);
         browser.element("#ask button").click();
         awaitTitle("ApiVersionsRequest v0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, #ask button", "99, #ask button", "'', .pager [value=\"2\"]"})
+    void aNewFileStartsAtItsOverview(String typed, String button, @TempDir Path folder) throws IOException {
+        byte[] first = ProduceFrames.of(Compression.NONE, 1, 1000, _ -> "first");
+        byte[] second = ProduceFrames.of(Compression.NONE, 1, 1000, _ -> "second");
+        BothSites.SERVED.open("explain.html");
+        browser.element("#file")
+                .sendKeys(Files.write(folder.resolve("first.bin"), first).toString());
+        browser.element("#ask button").click();
+        awaitTitle("ProduceRequest");
+        browser.element(".all").click();
+        browser.await(() -> !browser.elements("[name=goto]").isEmpty());
+
+        browser.element("[name=goto]").sendKeys(typed + Keys.TAB);
+        browser.element(".again summary").click();
+        browser.element("#file")
+                .sendKeys(Files.write(folder.resolve("second.bin"), second).toString());
+        browser.element(button).click();
+
+        awaitTitle("ProduceRequest v9, request header v2, " + second.length + " bytes");
+        assertEquals(List.of("Show all"), browser.visibleTexts(".pager button"));
     }
 }

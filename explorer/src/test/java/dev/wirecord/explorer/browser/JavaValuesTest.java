@@ -10,6 +10,7 @@ import dev.wirecord.explorer.schemas.WrittenSchemas;
 import dev.wirecord.explorer.send.AnswerText;
 import dev.wirecord.explorer.site.MessageViews;
 import dev.wirecord.explorer.site.Templates;
+import dev.wirecord.explorer.site.paging.Pager;
 import dev.wirecord.explorer.site.paging.Scope;
 import dev.wirecord.frame.FrameBytes;
 import java.nio.ByteBuffer;
@@ -50,7 +51,7 @@ class JavaValuesTest {
     }
 
     private void assertShows(String hex, String text, String value) {
-        Scope overview = new Scope(null, "", 0);
+        Scope overview = new Scope(null, Pager.OVERVIEW, "", 0);
         String expected = Templates.render(
                 "message",
                 Map.of("message", MessageViews.of(Market.REGISTRY, "message", "Explanation", tree(hex), overview)));

@@ -13,8 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,8 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
-/** Every kind of page can open the records and values that its overview abridges. */
+/** Every kind of page shows values as they are, and can open the records and values that its overview abridges. */
 @ExtendWith(InstalledBrowser.class)
 @Tag("browser")
 @ParameterizedClass
@@ -157,5 +161,133 @@ class PagingTest {
         assertTrue(browser.text(".pager b").startsWith("Page 200 of "), browser.text(".pager b"));
         assertTrue((Long) records().get(0) > 60_000, records().toString());
         assertEquals(0, Geometry.horizontalOverflow(browser));
+    }
+
+    /** Returns the rendered value of the first row with a name, which lacks the white space that the style sheet collapses. */
+    private static String select(String name) {
+        WebElement row = (WebElement) browser.script("""
+                return Array.from(document.querySelectorAll(".tree [role=treeitem]"))
+                  .find((row) => row.querySelector("b").textContent === arguments[0]);
+                """, name);
+        browser.focus(row);
+        return (String) browser.script("return arguments[0].querySelector('.value').innerText", row);
+    }
+
+    private static String panel() {
+        return browser.visibleTexts(".inspector .value").getFirst();
+    }
+
+    @Test
+    void aStringKeepsItsSpaces() throws IOException {
+        explain(HexFormat.of().parseHex("000000110012000000000007000761202020202062"));
+
+        assertEquals("= \"a     b\" (int16 len=7)", select("client_id"));
+        assertEquals("= \"a     b\" (int16 len=7)", panel());
+        if (kind == Kind.TIMELINE) {
+            assertEquals(List.of("\"a     b\""), browser.visibleTexts(".row .client i"));
+            assertEquals(
+                    "\"a     b\"", browser.visibleTexts("#summary-clients td").getFirst());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Compression.class,
+            names = {"NONE", "GZIP"})
+    void indentedJsonKeepsItsLines(Compression compression) throws IOException {
+        String json = """
+                {
+                    "path": "C:\\\\new",
+                \t"note": "<b>one\\ntwo</b> \\u000a",
+                    "items": [1,   2]
+                }""";
+        explain(ProduceFrames.of(compression, 1, 1, _ -> json));
+
+        assertTrue(select("value").startsWith("= \"" + json.substring(0, 60) + "...\""), select("value"));
+        assertTrue(panel().startsWith("= \"" + json + "\""), panel());
+
+        click(".all");
+        assertTrue(select("value").startsWith("= \"" + json + "\""), select("value"));
+    }
+
+    @Test
+    void anInvisibleCharacterDiffersFromTheTextOfItsEscape() throws IOException {
+        explain(ProduceFrames.of(Compression.NONE, 1, 1, _ -> "\u202e\\u202e\r\n"));
+
+        assertEquals(
+                "= \"\\u202e\\\\u202e\\u000d\n\"  0xe280ae5c75323032650d0a (varint len=11) (escaped)", select("value"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = Compression.class,
+            names = {"NONE", "GZIP"})
+    void aBinaryValueIsWholeInItsPanelAndUnderShowAll(Compression compression) throws IOException {
+        explain(ProduceFrames.of(compression, 1, 1, _ -> "\1".repeat(99) + "\2"));
+        String whole = "= 0x" + "01".repeat(99) + "02 (varint len=100)";
+
+        assertEquals("= 0x" + "01".repeat(16) + "... (varint len=100)", select("value"));
+        assertEquals(whole, panel());
+
+        click(".all");
+        assertEquals(whole, select("value"));
+        assertEquals(0, Geometry.horizontalOverflow(browser));
+    }
+
+    /** Returns 5,000 records that hardly compress. */
+    private static byte[] manyRecords(Compression compression) {
+        Random random = new Random(1);
+        return ProduceFrames.of(compression, 1, 5000, i -> {
+            byte[] noise = new byte[100];
+            random.nextBytes(noise);
+            return "record " + i + " " + HexFormat.of().formatHex(noise);
+        });
+    }
+
+    @Test
+    void theRowOfOmittedRecordsLinksTheirPagesAndTheLastHasTheLastRecord() throws IOException {
+        explain(manyRecords(Compression.GZIP));
+        click(".all");
+        String last = browser.text(".pager b").replace("Page 1 of ", "");
+        assertEquals("on pages 2 to " + last, browser.text(".note:has(.turn)"));
+
+        click(".turn[value='" + last + "']");
+
+        assertEquals("Page " + last + " of " + last, browser.text(".pager b"));
+        assertEquals(4999L, records().getLast());
+        assertEquals("on pages 1 to " + (Integer.parseInt(last) - 1), browser.text(".note:has(.turn)"));
+
+        browser.focus(browser.element(".turn[value='1']"));
+        replace(() -> browser.press(Keys.ENTER));
+        assertEquals(0L, records().getFirst());
+    }
+
+    @Test
+    void aTruncatedRequestHasItsCompleteRecords() throws IOException {
+        byte[] frame = Arrays.copyOf(manyRecords(Compression.NONE), 500_000);
+        // A record ends with its value and a header count of 0.
+        long complete = Pattern.compile("record \\d+ \\p{XDigit}{200}\\x00")
+                .matcher(new String(frame, StandardCharsets.ISO_8859_1))
+                .results()
+                .count();
+        explain(frame);
+
+        assertEquals(List.of(0L, 1L, 2L, complete - 3, complete - 2, complete - 1), records());
+        assertTrue(browser.text(".tree").contains("= " + complete + " of 5000 records"));
+
+        click(".all");
+        click(".turn:last-child");
+        assertEquals(complete - 1, records().getLast());
+    }
+
+    @Test
+    void nextIgnoresANumberOutOfRange() throws IOException {
+        explain(ProduceFrames.of(Compression.NONE, 1, 1000, i -> "record " + i));
+        click(".all");
+        browser.element("[name=goto]").sendKeys("99");
+
+        click(".pager [name=page][value='2']");
+
+        assertTrue(browser.text(".pager b").startsWith("Page 2 of "), browser.text(".pager b"));
     }
 }

@@ -56,6 +56,8 @@ class SearchTest {
     @CsvSource({
         "STATIC, index.html, Fetch v12, Fetch-v12.html",
         "SERVED, search.html, FetchRequest version 12, Fetch-v12.html",
+        "STATIC, index.html, Fetch 12, Fetch-v12.html",
+        "SERVED, search.html, Fetch 12, Fetch-v12.html",
         "STATIC, search.html, fetch v2, Fetch-v2.html",
         "SERVED, index.html, api key 18, ApiVersions.html",
         "STATIC, search.html, API key 18, ApiVersions.html"
@@ -98,6 +100,7 @@ class SearchTest {
                     "FetchRequest",
                     "apiKey=1, apiVersion=12",
                     "Fetch v12",
+                    "Fetch 12",
                     "valid",
                     "replica not",
                     "-1",

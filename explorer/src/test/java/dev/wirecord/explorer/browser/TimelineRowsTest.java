@@ -1,18 +1,27 @@
 package dev.wirecord.explorer.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.codec.CodecRegistry;
 import dev.wirecord.conversation.Conversation;
 import dev.wirecord.conversation.Exchange;
+import dev.wirecord.conversation.RecordingWriter;
+import dev.wirecord.conversation.Redactor;
+import dev.wirecord.explorer.Wirecord;
 import dev.wirecord.explorer.timeline.TestOutput;
 import dev.wirecord.record.Compression;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,5 +128,32 @@ class TimelineRowsTest {
         assertTrue(
                 note.contains(isCutByThePage ? "the page stores only the first 1,024." : "has only the first 500."),
                 note);
+    }
+
+    @Test
+    void theAdviceForAFrameBeyondTheLimitsIsACommandThatShowsIt() throws IOException {
+        Exchange exchange = conversation.request(
+                ByteBuffer.wrap(ProduceFrames.of(Compression.NONE, 1, 600, i -> "record " + i + ".".repeat(1000))));
+        Path recording = folder.resolve("traffic.wirecord");
+        try (RecordingWriter writer = new RecordingWriter(
+                Files.newOutputStream(recording), new Redactor(CodecRegistry.load()).withRecordValues())) {
+            writer.write(exchange);
+            writer.write(heartbeat(0));
+        }
+        new TestOutput().pageWithoutLargeFrames(folder, exchange);
+        browser.open(folder, "index.html#1");
+        browser.await(() -> !browser.elements(".message").isEmpty());
+
+        String command = browser.text(".exchange .notice code");
+        assertEquals("wirecord explain --only Produce --client 10.0.0.7:5000 --trees -f FILE", command);
+
+        StringWriter out = new StringWriter();
+        String[] arguments = Stream.of(command.split(" "))
+                .skip(1)
+                .map(word -> word.equals("FILE") ? recording.toString() : word)
+                .toArray(String[]::new);
+        assertEquals(0, Wirecord.commandLine().setOut(new PrintWriter(out)).execute(arguments));
+        assertTrue(out.toString().contains("\"record 599" + ".".repeat(1000) + "\""));
+        assertFalse(out.toString().contains("Heartbeat"));
     }
 }

@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A command that does not end by itself. */
-final class RunningCommand implements AutoCloseable {
+public final class RunningCommand implements AutoCloseable {
 
     private static final long LIMIT_NANOS = 30_000_000_000L;
 
@@ -30,12 +30,12 @@ final class RunningCommand implements AutoCloseable {
         thread.start();
     }
 
-    static RunningCommand start(String... arguments) {
+    public static RunningCommand start(String... arguments) {
         return new RunningCommand(arguments);
     }
 
     /** The group of a pattern, once the command has printed it to either output. */
-    String await(String pattern) throws InterruptedException {
+    public String await(String pattern) throws InterruptedException {
         long end = System.nanoTime() + LIMIT_NANOS;
         while (true) {
             boolean isRunning = thread.isAlive();

@@ -19,8 +19,11 @@ import dev.wirecord.record.Compression;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -103,6 +106,24 @@ class InputPagesTest {
         assertArrayEquals(frame, bytesInGrids(views, frame.length));
     }
 
+    @ParameterizedTest
+    @EnumSource(
+            value = Compression.class,
+            names = {"NONE", "GZIP"})
+    void theLastPageHasTheLastRecordWhereverThePagesEnd(Compression compression) {
+        Set<Integer> lastPages = new HashSet<>();
+        // These lengths move the end of the last record across the end of the first page.
+        for (int length = 64_000; length < 65_000; length += 25) {
+            String first = "x".repeat(length);
+            InputPages pages = pagesOf(ProduceFrames.of(compression, 1, 2, i -> i == 0 ? first : "last"));
+            int last = pages.page(1).pager().last();
+            lastPages.add(last);
+
+            assertEquals("last", values(pages.page(last).views()).toList().getLast(), "length " + length);
+        }
+        assertEquals(Set.of(1, 2), lastPages);
+    }
+
     @Test
     void everyMessageIsOnAPage() {
         byte[] frames = HexFormat.of().parseHex("0000000e0012000000000007000474657374".repeat(1000));
@@ -111,6 +132,26 @@ class InputPagesTest {
         assertEquals(10, pagesOf(frames).page(Pager.OVERVIEW).views().size());
         assertEquals(
                 1000, allViews(frames).stream().map(MessageView::id).distinct().count());
+    }
+
+    @Test
+    void omittedRecordsOfALaterMessageLinkTheirPages() {
+        byte[] first = ProduceFrames.of(Compression.NONE, 1, 600, _ -> "other");
+        byte[] second = ProduceFrames.of(Compression.NONE, 1, 2000, String::valueOf);
+        InputPages pages = pagesOf(ByteBuffer.allocate(first.length + second.length)
+                .put(first)
+                .put(second)
+                .array());
+
+        List<Scope.PageRange> links = pages.page(4).views().getFirst().tree().stream()
+                .map(TreeRow::pages)
+                .filter(Objects::nonNull)
+                .toList();
+
+        int last = pages.page(4).pager().last();
+        assertEquals(List.of(new Scope.PageRange(2, 3), new Scope.PageRange(5, last)), links);
+        assertTrue(values(pages.page(2).views()).anyMatch("0"::equals));
+        assertTrue(values(pages.page(last).views()).anyMatch("1999"::equals));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.wirecord.explorer.site;
 
+import dev.wirecord.explorer.site.paging.Scope;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -137,6 +138,7 @@ public record MessageView(
      * @param hex its bytes if they are decompressed data, which the grid lacks; otherwise null
      * @param place its offset and size in words
      * @param note what it is for
+     * @param pages the pages of the list elements that the row replaces, which it links instead of its note; otherwise null
      * @param failed whether the bytes are wrong here
      */
     public record TreeRow(
@@ -154,6 +156,7 @@ public record MessageView(
             @Nullable String hex,
             String place,
             String note,
+            Scope.@Nullable PageRange pages,
             boolean failed) {}
 
     /**

@@ -97,7 +97,7 @@ public final class MessageViews {
     private boolean omitsParts() {
         return grid.rows().size() * ByteGrid.BYTES_PER_ROW < tree.root().size()
                 || lines.stream().anyMatch(line -> Excerpt.isOmission(line.node()))
-                || tree.failures().stream().anyMatch(OwnCuts::isOverLimit);
+                || tree.failures().stream().anyMatch(Failure::isOverLimit);
     }
 
     private List<Failure> errors() {
@@ -188,11 +188,12 @@ public final class MessageViews {
                             ? "rest"
                             : node.name(),
                     node.type(),
-                    isCut ? value : whole,
-                    isCut ? whole : null,
+                    VerbatimText.of(isCut ? value : whole),
+                    isCut ? VerbatimText.of(whole) : null,
                     line.decompressed() && slice != null && node.children().isEmpty() ? WholeValues.hex(slice) : null,
                     line.place().strip(),
                     note(line),
+                    scope.pagesOf(excerpt.omitted(node)),
                     cuts.isError(node.failure())));
         }
         return rows;

@@ -185,21 +185,26 @@
   function whyCut(stored, captured, size) {
     const count = (number) => number.toLocaleString("en");
     return "This message has " + count(size) + " bytes. " + (stored < captured
-      ? "To limit its size, the page stores only the first " + count(stored) + ". To see more, write a page of fewer requests:"
-        + " wirecord explain --site takes filters such as --only, --topic and --client."
+      ? "To limit its size, the page stores only the first " + count(stored) + ". This command shows all fields and records:"
       : "The capture or recording has only the first " + count(stored) + ".");
   }
 
-  /** Explains a frame in an element, and lets the user turn its pages. A frame that is stored in part comes with its captured size. */
+  /** Explains a frame in an element, and lets the user turn its pages. A frame that is stored in part comes with its captured size and a command. */
   function explain(place, frame, options) {
-    const [text, captured] = [].concat(frame);
+    const [text, captured, command] = [].concat(frame);
     const bytes = bytesOf(text);
     const size = new DataView(bytes.buffer).getInt32(0) + 4;
     const wireSize = bytes.length < size ? size : 0;
     const show = (page) => {
       place.innerHTML = wirecord.explain(bytes, { ...options, page, wireSize });
       if (wireSize) {
-        place.prepend(paragraph(whyCut(bytes.length, captured || bytes.length, size), "notice cut"));
+        const notice = paragraph(whyCut(bytes.length, captured || bytes.length, size), "notice cut");
+        if (command) {
+          const code = document.createElement("code");
+          code.textContent = new TextDecoder().decode(bytesOf(command));
+          notice.append(" ", code);
+        }
+        place.prepend(notice);
       }
       place.dispatchEvent(new Event("explained", { bubbles: true }));
     };

@@ -119,6 +119,12 @@ class FinderTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"Fetch 12, 1", "FetchRequest 12, 1", "Produce 1, 0", "12, 12", "api key 12, 12"})
+    void aNumberIsAVersionOnlyAfterAName(String text, int apiKey) {
+        assertEquals(apiKey, FINDER.find(text).apis().getFirst().apiKey());
+    }
+
     @Test
     void findsEveryApiByTheNamesOfItsMessages() {
         for (ApiMessageType api : ApiMessageType.values()) {

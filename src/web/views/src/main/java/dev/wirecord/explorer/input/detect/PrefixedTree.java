@@ -80,6 +80,7 @@ public final class PrefixedTree {
                         failure.offset() + PREFIX,
                         failure.kind(),
                         failure.reason(),
-                        failure.remaining());
+                        failure.remaining(),
+                        failure.isOverLimit());
     }
 }

@@ -41,6 +41,7 @@ public final class Excerpt {
     private final MessageTree tree;
     private final @Nullable TreeWindow window;
     private final IdentityHashMap<MessageNode, Slice> slices = new IdentityHashMap<>();
+    private final IdentityHashMap<MessageNode, TreeWindow> omissions = new IdentityHashMap<>();
     private final SortedSet<Integer> rows = new TreeSet<>();
     private long position;
 
@@ -65,6 +66,7 @@ public final class Excerpt {
         }
         position += TreeWindow.ownLength(node);
         if (isOmission(node)) {
+            omissions.put(node, new TreeWindow(position - TreeWindow.ownLength(node), position));
             return;
         }
         Slice slice = slice(node, source);
@@ -81,15 +83,18 @@ public final class Excerpt {
         if (window == null || size <= LONGEST_WHOLE) {
             return new Slice(source, node.offset(), node.offset() + Math.min(size, LONGEST_WHOLE));
         }
-        long first = position - size;
+        // Compressed bytes are spread evenly over the positions of their records.
+        long length = node.decompressed() == null ? size : TreeWindow.length(node);
+        long first = position - length;
         return new Slice(
                 source,
-                node.offset() + within(window.from() - first, size),
-                node.offset() + within(window.to() - first, size));
+                node.offset() + bytesBefore(window.from() - first, length, size),
+                node.offset() + bytesBefore(window.to() - first, length, size));
     }
 
-    private static int within(long index, int size) {
-        return (int) Math.max(0, Math.min(index, size));
+    /** Returns how many of {@code size} bytes, which take {@code length} positions, are before a position among those. */
+    private static int bytesBefore(long index, long length, int size) {
+        return (int) (Math.max(0, Math.min(index, length)) * size / length);
     }
 
     private void addRows(int from, int to) {
@@ -101,6 +106,11 @@ public final class Excerpt {
     /** Returns the shown range of a node's own bytes; null for an omission. */
     public @Nullable Slice slice(MessageNode node) {
         return slices.get(node);
+    }
+
+    /** Returns the positions of the elements that a node replaces; null for other nodes. */
+    public @Nullable TreeWindow omitted(MessageNode node) {
+        return omissions.get(node);
     }
 
     /** Returns the lines of the tree. */

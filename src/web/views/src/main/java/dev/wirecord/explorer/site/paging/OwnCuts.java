@@ -8,9 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** Tells errors in a message from the failures that only our limits or an incomplete copy have caused. */
 public final class OwnCuts {
 
-    /** The words in which the runtime reports a batch that exceeds its decompression limit. */
-    private static final String OVER_LIMIT = "decompressed size exceeds the limit";
-
     private final MessageTree tree;
     private final int wireSize;
 
@@ -32,12 +29,7 @@ public final class OwnCuts {
                 && failure.offset() + failure.remaining() == tree.root().size()) {
             return "continues beyond the bytes that this page has";
         }
-        return isOverLimit(failure) ? "not decompressed, because that would exceed the page's limit" : "";
-    }
-
-    /** Returns whether a batch was too large to decompress. */
-    public static boolean isOverLimit(Failure failure) {
-        return failure.reason().contains(OVER_LIMIT);
+        return failure.isOverLimit() ? "not decompressed, because that would exceed the page's limit" : "";
     }
 
     /** Returns the title of the message, with its size on the wire. */

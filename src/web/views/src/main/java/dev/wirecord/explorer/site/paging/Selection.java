@@ -24,6 +24,12 @@ public final class Selection implements FoundMessages.Filter {
     /** The positions of a page: about 4,000 rows of bytes and fields, which a browser lays out in a moment. */
     private static final long PAGE = 64 * 1024;
 
+    /**
+     * The positions before a page whose list elements it repeats. They cover the fields after the last record of a message, which
+     * could otherwise be alone on the last page.
+     */
+    private static final long OVERLAP = 512;
+
     /** The positions between two messages, which stand for a message's schema and its list of encodings. */
     private static final long BETWEEN_MESSAGES = 2 * 1024;
 
@@ -78,7 +84,9 @@ public final class Selection implements FoundMessages.Filter {
             return new Explainer(registry);
         }
         Explainer explainer = new Explainer(registry, ReadProfile.STRICT, ReadLimits.DEFAULT, DECOMPRESSION);
-        return next == null ? explainer.abridged(ELEMENTS) : explainer.within(next);
+        return next == null
+                ? explainer.abridged(ELEMENTS)
+                : explainer.within(new TreeWindow(next.from() - OVERLAP, next.to()));
     }
 
     /** Returns the window in the positions of the next message. */
@@ -97,7 +105,7 @@ public final class Selection implements FoundMessages.Filter {
             messages++;
             start += length + BETWEEN_MESSAGES;
             if (isShown) {
-                entries.add(new Entry(messages, tree, new Scope(next, hint, 0)));
+                entries.add(new Entry(messages, tree, new Scope(next, page, hint, 0)));
             }
         }
         return isShown;

@@ -18,7 +18,7 @@ public final class WholeValues {
     private WholeValues() {}
 
     /**
-     * Returns a line's value without abbreviation. Binary data stays abbreviated if the byte grid has it.
+     * Returns a line's value without abbreviation. Compressed bytes, and the hex of a text, stay abbreviated.
      *
      * @param shown the value as the tree abbreviates it
      */
@@ -42,7 +42,7 @@ public final class WholeValues {
                     + text(slice, start, node.end())
                     + shown.substring(textEnd + END_OF_CUT_TEXT.length());
         }
-        if (line.decompressed() && shown.startsWith("= 0x")) {
+        if (shown.startsWith("= 0x")) {
             int from = Math.max(start, slice.from());
             int to = Math.max(from, slice.to());
             return "= 0x" + HexFormat.of().formatHex(bytes(slice, from, to)) + range(from, to, start, node.end())
