@@ -64,6 +64,15 @@ final class Clusters {
         }
     }
 
+    /** Waits for a job to fail, and returns the stack trace. */
+    static String failure(MiniCluster cluster, JobID job) throws Exception {
+        return cluster.requestJobResult(job)
+                .get(TIMEOUT_SECONDS, SECONDS)
+                .getSerializedThrowable()
+                .orElseThrow()
+                .getFullStringifiedStackTrace();
+    }
+
     /** Stops a job with a savepoint, and returns the savepoint's path. */
     static String stop(MiniCluster cluster, JobID job, Path directory) throws Exception {
         String target = directory.resolve("savepoints").toUri().toString();
