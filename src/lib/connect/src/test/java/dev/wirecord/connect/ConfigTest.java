@@ -67,6 +67,7 @@ class ConfigTest {
             version           | latest | "latest" is not a version range
             decimal.scale     | -1     | must be at least 0
             time.precision    | micros | must be one of: nanos, millis
+            bytes.encoding    | binary | must be one of: base64, base64url, hex, utf8
             map.format        | json   | must be one of: map, entries
             json.topics       | (      | must be a regular expression
             topic.a.json.topics | a    | Unknown config topic.a.json.topics
