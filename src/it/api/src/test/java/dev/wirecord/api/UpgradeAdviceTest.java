@@ -84,9 +84,7 @@ class UpgradeAdviceTest {
         for (int build = 0; build < 3; build++) {
             String log = Compilation.output(sources, project(), options);
             List<MatchResult> errors =
-                    new ArrayList<>(ERROR.matcher(log)
-                            .results()
-                            .toList());
+                    new ArrayList<>(ERROR.matcher(log).results().toList());
             if (errors.isEmpty()) {
                 assertFalse(log.contains("error"), log);
                 return sources;

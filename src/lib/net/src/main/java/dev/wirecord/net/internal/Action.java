@@ -30,7 +30,8 @@ public sealed interface Action<Q, R> {
      * @param groups the groups that fail, or whose topics do; if both sets are empty, the whole request fails
      * @param isAfterHandling whether the request takes effect all the same
      */
-    record Fail<Q, R>(KafkaError error, Set<String> topics, Set<String> groups, boolean isAfterHandling) implements Action<Q, R> {
+    record Fail<Q, R>(KafkaError error, Set<String> topics, Set<String> groups, boolean isAfterHandling)
+            implements Action<Q, R> {
 
         /** Returns whether the error is restricted to some topics or groups. */
         public boolean isScoped() {

@@ -1,8 +1,8 @@
 package dev.wirecord.net.rule;
 
+import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.net.internal.Action;
 import dev.wirecord.net.internal.Decision;
-import dev.wirecord.codec.KafkaRequest;
 import dev.wirecord.net.internal.Monitors;
 import dev.wirecord.net.internal.RuleInput;
 import dev.wirecord.schema.EntityType;

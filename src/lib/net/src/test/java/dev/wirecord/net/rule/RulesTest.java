@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.wirecord.net.internal.Action;
-import dev.wirecord.net.internal.Decision;
 import dev.wirecord.kafka.HeartbeatRequest;
 import dev.wirecord.kafka.HeartbeatRequestBuilder;
 import dev.wirecord.kafka.HeartbeatResponseBuilder;
 import dev.wirecord.net.clients.Await;
+import dev.wirecord.net.internal.Action;
+import dev.wirecord.net.internal.Decision;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

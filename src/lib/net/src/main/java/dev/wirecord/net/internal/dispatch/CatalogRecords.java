@@ -26,7 +26,9 @@ final class CatalogRecords {
             return Optional.of(
                     dispatcher.registry().request(apiKey).equals(Catalog.REGISTRY.request(apiKey))
                             ? request.decode().body()
-                            : request.exchange().request(Catalog.LENIENT_FRAMES.withViews()).body());
+                            : request.exchange()
+                                    .request(Catalog.LENIENT_FRAMES.withViews())
+                                    .body());
         } catch (KafkaCodecException e) {
             // A proxy forwards what it cannot decode.
             return Optional.empty();
