@@ -58,7 +58,7 @@ class KeptValuesTest extends AdviceFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            @KafkaMessage(apiKey = 1100, name = 'OrderResponse') | long refundCents            | long feeCents
+            @KafkaMessage(apiKey = 1100, name = 'OrderResponse') | @(tag = 0) long refundCents | @(tag = 0) long feeCents
             @KafkaEvent(byName = false)                          | long refundCents            | long feeCents
             @KafkaEvent(byName = true)                           | @(tag = 5) long refundCents | @(tag = 5) long feeCents
             @KafkaEvent(byName = true)                           | long refundCents            | long refundcents
@@ -75,6 +75,17 @@ class KeptValuesTest extends AdviceFixture {
         MessageCodec<Object> renamed = compile(declared(annotation, after));
         assertEquals(create(old, 7L), pass(create(renamed, 7L), renamed, old));
         assertEquals(annotation.equals(RESPONSE) ? 0 : 1, RemovedFields.renewals(renamed.schema()));
+    }
+
+    @Test
+    void anUntaggedFieldOfACustomApiKeepsItsName() throws Exception {
+        MessageCodec<Object> old = compile(declared(RESPONSE, "long refundCents"));
+        List<String> advice = advice("LockFieldName", declared(RESPONSE, "long feeCents"));
+        assertEquals(1, advice.size(), "Another name in the lock would change the checksum: " + advice);
+
+        MessageCodec<Object> kept = compile(declared(RESPONSE, advice.getFirst()));
+        assertEquals("RefundCents", kept.schema().body().fields().getFirst().name());
+        assertEquals(create(old, 7L), pass(create(kept, 7L), kept, old));
     }
 
     @ParameterizedTest
