@@ -79,11 +79,21 @@ class FrameAllocationTest {
     @Test
     void readingRecordsWithoutACopy() {
         byte[] frame = produce(frames);
+        Frames views = frames.withViews();
 
-        long bytes = allocated(() -> frames.decodeRequest(ByteBuffer.wrap(frame)));
+        long bytes = allocated(() -> views.decodeRequest(ByteBuffer.wrap(frame)));
 
         // Some twenty small objects, and no second array of 1 MiB.
         assertTrue(bytes < 2_000, bytes + " bytes were allocated");
+    }
+
+    @Test
+    void readingCopiesRecordsOnce() {
+        byte[] frame = produce(frames);
+
+        long bytes = allocated(() -> frames.decodeRequest(ByteBuffer.wrap(frame)));
+
+        assertTrue(bytes >= RECORDS && bytes < RECORDS + 2_000, bytes + " bytes were allocated");
     }
 
     @Test
