@@ -12,6 +12,7 @@ import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lock reports each edit once, however many messages it affects, and states only what it knows. */
 class OneErrorPerEditTest extends AdviceFixture {
@@ -40,16 +41,19 @@ class OneErrorPerEditTest extends AdviceFixture {
         return errors.getFirst();
     }
 
-    @Test
-    void aRenameInASharedRecordIsOneErrorWhoseAdviceFixesAllMessages() throws IOException {
-        edit(shop("String city, String zip", CONSTANTS));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRenameInASharedRecordIsOneErrorWhoseAdviceFixesAllMessages(boolean isTagged) throws IOException {
+        String before = isTagged ? "String city, @KafkaField(tag = 0) String " : "String city, String ";
+        edit(shop(before + "zip", CONSTANTS));
         String locked = lockText();
 
-        String error = onlyError(shop("String city, String postcode", CONSTANTS));
+        String error = onlyError(shop(before + "postcode", CONSTANTS));
 
         assertTrue(error.contains(ALL), error);
         for (String message : List.of("CreateRequest", "GetResponse", "ListResponse")) {
-            assertTrue(error.contains("in the block of shop.Shop." + message), error);
+            // Another name for an untagged field in the lock would change the API's checksum.
+            assertEquals(isTagged, error.contains("in the block of shop.Shop." + message), error);
         }
         edit(shop("String city, " + Page.code(error).getFirst(), CONSTANTS));
         assertEquals(locked, lockText());
