@@ -80,41 +80,37 @@ final class Connections {
         for (Generation served : generations.size() < 2 ? List.<Generation>of() : generations) {
             BlockingQueue<Integer> arrived = new LinkedBlockingQueue<>();
             try (KafkaServer service = KafkaServer.service()
-                    .registry(registry(served))
-                    .filter(Filter.serve(Ping.class, (_, context) -> {
-                        arrived.add(context.apiVersion());
-                        return completedFuture(new Pong());
-                    }))
-                    .start()) {
+                            .registry(registry(served))
+                            .filter(Filter.serve(Ping.class, (_, context) -> {
+                                arrived.add(context.apiVersion());
+                                return completedFuture(new Pong());
+                            }))
+                            .start();
+                    KafkaProxy gateway = KafkaProxy.builder(service.address())
+                            .registry(registry(served))
+                            .filter((request, _, next) -> next.send(request))
+                            .start()) {
                 for (Generation caller : generations) {
                     if (caller.number() != served.number()) {
-                        callOnBothRoutes(caller, served, service.address(), arrived);
+                        call(caller, served, service.address(), arrived);
+                        call(caller, served, gateway.address(), arrived);
                     }
                 }
             }
         }
     }
 
-    private static void callOnBothRoutes(
-            Generation caller, Generation served, String service, BlockingQueue<Integer> arrived) {
+    private static void call(Generation caller, Generation served, String address, BlockingQueue<Integer> arrived) {
         CodecRegistry registry = registry(caller);
         Versions common = stableVersions(caller).intersect(stableVersions(served));
-        try (KafkaProxy gateway = KafkaProxy.builder(service)
-                .registry(registry)
-                .filter((request, _, next) -> next.send(request))
-                .start()) {
-            for (String route : List.of(service, gateway.address())) {
-                try (KafkaConnection client =
-                        KafkaConnection.to(route).registry(registry).open()) {
-                    for (int version = common.lowest(); version <= common.highest(); version++) {
-                        RequestHeader header = new RequestHeader(API_KEY, version, 1, "test");
-                        var call = client.sendFrame(
-                                ByteBuffer.wrap(new Frames(registry).encodeRequest(header, new Ping())));
+        try (KafkaConnection client =
+                KafkaConnection.to(address).registry(registry).open()) {
+            for (int version = common.lowest(); version <= common.highest(); version++) {
+                RequestHeader header = new RequestHeader(API_KEY, version, 1, "test");
+                var call = client.sendFrame(ByteBuffer.wrap(new Frames(registry).encodeRequest(header, new Ping())));
 
-                        assertDoesNotThrow(call::join, caller + " calls " + served + " in version " + version);
-                        assertEquals(version, arrived.poll());
-                    }
-                }
+                assertDoesNotThrow(call::join, caller + " calls " + served + " in version " + version);
+                assertEquals(version, arrived.poll());
             }
         }
     }
