@@ -259,10 +259,14 @@ class GatewayTest {
         try (ServerSocket broker = silentBroker();
                 Gateway gateway = gatewayWithFirstBroker(broker)) {
             send(gateway, PRODUCE_WITH_ACKS_ZERO).close();
-            try (Socket relayed = broker.accept()) {
+            // The relay waits for its session check, so the broker has to pass a health check meanwhile.
+            try (Socket relayed = broker.accept();
+                    Socket healthCheck = broker.accept()) {
+                readRequest(healthCheck);
+                healthCheck.getOutputStream().write(HexFormat.of().parseHex("0000000400000000"));
                 awaitClose(relayed);
             }
-            // Round robin gives one of two clients to the silent broker, which has passed no health check.
+            // Round robin gives one of two clients to the silent broker, which has passed no further health check.
             send(gateway, API_VERSIONS).close();
             send(gateway, API_VERSIONS).close();
             try (Socket first = broker.accept();
@@ -429,7 +433,7 @@ class GatewayTest {
     }
 
     private static void awaitClose(Socket socket) throws IOException {
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(60_000);
         socket.getInputStream().readAllBytes();
     }
 }

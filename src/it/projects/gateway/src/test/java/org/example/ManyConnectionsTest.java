@@ -12,6 +12,9 @@ import dev.wirecord.frame.RequestFrame;
 import dev.wirecord.frame.RequestHeader;
 import dev.wirecord.frame.ResponseFrame;
 import dev.wirecord.frame.ResponseHeader;
+import dev.wirecord.kafka.ApiVersionsRequest;
+import dev.wirecord.kafka.ApiVersionsResponseBuilder;
+import dev.wirecord.kafka.ApiVersionsResponse_ApiVersionBuilder;
 import dev.wirecord.kafka.MetadataRequest;
 import dev.wirecord.kafka.MetadataRequestBuilder;
 import dev.wirecord.kafka.MetadataRequest_MetadataRequestTopicBuilder;
@@ -158,6 +161,19 @@ class ManyConnectionsTest {
         @Override
         protected void channelRead0(ChannelHandlerContext ctx, ByteBuf frame) {
             RequestFrame<?> request = FRAMES.decodeRequest(frame.nioBuffer());
+            ResponseHeader header = new ResponseHeader(request.header().correlationId());
+            if (request.body() instanceof ApiVersionsRequest) {
+                // An offer without SASL confirms the client's session.
+                var metadata = new ApiVersionsResponse_ApiVersionBuilder()
+                        .apiKey((short) ApiKeys.METADATA)
+                        .maxVersion((short) VERSION)
+                        .build();
+                var offer = new ApiVersionsResponseBuilder()
+                        .apiKeys(List.of(metadata))
+                        .build();
+                ctx.writeAndFlush(new ResponseFrame<>(header, request.header().requestApiVersion(), offer));
+                return;
+            }
             MetadataResponse response = new MetadataResponseBuilder()
                     .brokers(List.of(new MetadataResponse_MetadataResponseBrokerBuilder()
                             .nodeId(1)
@@ -177,8 +193,7 @@ class ManyConnectionsTest {
                                     .toList())
                             .build()))
                     .build();
-            ctx.writeAndFlush(
-                    new ResponseFrame<>(new ResponseHeader(request.header().correlationId()), VERSION, response));
+            ctx.writeAndFlush(new ResponseFrame<>(header, VERSION, response));
         }
 
         @Override
