@@ -6,16 +6,11 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.wirecord.junit.FaultSweep;
 import dev.wirecord.net.KafkaConnectionBuilder;
-import dev.wirecord.net.KafkaProxyBuilder;
 import dev.wirecord.net.KafkaServerBuilder;
 import dev.wirecord.net.MockBrokerBuilder;
-import dev.wirecord.net.filter.FilterChain;
 import dev.wirecord.net.rule.Rule;
-import dev.wirecord.netty.KafkaFilterHandler;
 import dev.wirecord.support.Page;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,38 +21,33 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that the reference lists every option, because the Javadoc is not published. */
+/** Checks the reference's tables of options against the code. A table may omit an option, because the Javadoc has all of them. */
 class OptionsTest {
 
-    static Stream<Arguments> builders() {
+    static Stream<Arguments> tables() {
+        Page server = Page.read("reference/server.md");
         return Stream.of(
-                arguments(KafkaConnectionBuilder.class, List.of("connection")),
-                arguments(KafkaServerBuilder.class, List.of("server")),
-                arguments(KafkaProxyBuilder.class, List.of("server", "proxy")),
-                arguments(MockBrokerBuilder.class, List.of("server", "mock")),
-                arguments(FilterChain.class, List.of("filters")),
-                arguments(KafkaFilterHandler.Builder.class, List.of("netty")),
-                arguments(Rule.class, List.of("rules")));
+                arguments(
+                        KafkaConnectionBuilder.class,
+                        Page.read("reference/connection.md").section("Options")),
+                arguments(KafkaServerBuilder.class, server.section("Options")),
+                arguments(KafkaServerBuilder.class, server.section("Limits")),
+                arguments(
+                        MockBrokerBuilder.class, Page.read("reference/mock.md").section("Options")),
+                arguments(Rule.class, Page.read("reference/rules.md")));
     }
 
-    @ParameterizedTest
-    @MethodSource("builders")
-    void everyOptionHasARow(Class<?> builder, List<String> pages) {
-        Set<String> options = new TreeSet<>();
+    @ParameterizedTest(name = "{index}: {0}")
+    @MethodSource("tables")
+    void everyListedOptionExists(Class<?> builder, Page table) {
+        Set<String> listed = new TreeSet<>();
+        table.rows().forEach(row -> listed.addAll(Page.code(row.get(0))));
+        assertFalse(listed.isEmpty());
         for (Method method : builder.getMethods()) {
-            if (method.getReturnType() == builder && !Modifier.isStatic(method.getModifiers())) {
-                options.add(method.getName());
-            }
-        }
-        assertFalse(options.isEmpty());
-
-        for (String page : pages) {
-            for (List<String> row : Page.read("reference/" + page + ".md").rows()) {
-                Page.code(row.get(0)).forEach(options::remove);
-            }
+            listed.remove(method.getName());
         }
 
-        assertEquals(Set.of(), options, "options to add to " + pages);
+        assertEquals(Set.of(), listed, "options that the builder lacks");
     }
 
     @Test
