@@ -19,6 +19,10 @@ import java.util.stream.Collectors;
 /**
  * Finds the requests that a broker rejects by closing the connection: without authentication, malformed, too large, of an unsupported
  * version, or with acks=0. Also finds the responses that never arrive in full.
+ *
+ * <p>With {@code acks=0}, a close or reset is the broker's only way to reject records, and a shutdown looks the same.
+ * The finding needs a capture. It names the connection's last such request, although an earlier one may be the cause.
+ * It is omitted if the broker responded to a later request.
  */
 final class Disconnects {
 

@@ -13,7 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
-/** Finds consumers that keep fetching a partition without advancing. Lists those that stop fetching as not checked. */
+/**
+ * Finds consumers that keep fetching a partition without advancing. Lists those that stop fetching as not checked.
+ *
+ * <p>{@code CONSUMER_STALLED} includes transactions that stay open by design. Lag, compacted gaps, replica fetchers,
+ * and tools that call ListOffsets before they read again are not reported.
+ */
 final class StalledConsumers {
 
     private static final int MAX_INCIDENTS = 1_000;

@@ -8,7 +8,11 @@ import dev.wirecord.explorer.inspect.Fields;
 import dev.wirecord.explorer.inspect.LruMap;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the version of a request with its broker's last successful ApiVersions response. */
+/**
+ * Compares the version of a request with its broker's last successful ApiVersions response.
+ *
+ * <p>If the version of a rejected request is out of range, the finding is {@code DISCONNECTED} and names both versions.
+ */
 final class SupportedVersions {
 
     private static final int MAX_BROKERS = 1_000;

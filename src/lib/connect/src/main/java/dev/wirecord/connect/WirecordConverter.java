@@ -55,8 +55,9 @@ public final class WirecordConverter implements Converter, Versioned {
      * {@code json.topics} get plain JSON.
      *
      * <p>Fields are matched by their JSON name or by the name of their component. A field accepts each Connect type
-     * that a sink can get for it, and its JSON forms. Those include what Jackson writes, as delivered by a source that
-     * infers its schema from JSON: a {@code Struct} for a map, or a sealed case without its wrapper.
+     * that a sink can get for it, and its JSON forms, except that a string for bytes needs {@code bytes.encoding}.
+     * Those include what Jackson writes, as delivered by a source that infers its schema from JSON: a {@code Struct}
+     * for a map, or a sealed case without its wrapper.
      * <ul>
      *   <li>In an event by name, a name that matches nothing else may differ from a field's in letter case and
      *       punctuation, as {@code order_id} does from {@code orderId}.
@@ -68,6 +69,11 @@ public final class WirecordConverter implements Converter, Versioned {
      *   <li>Debezium's date, time, duration and decimal types are accepted. A timestamp without a zone counts as UTC.
      *       The time types of other connectors are rejected, because their unit is unknown.
      * </ul>
+     *
+     * <p>In a field with free-form JSON, Connect's {@code Timestamp}, {@code Date} and {@code Time} become ISO 8601
+     * strings. A connector's own time types, including Debezium's, keep their number or string there. Bytes are
+     * rejected. A string is parsed as JSON text, but one such as {@code 10115} or {@code true}, which could also be
+     * ordinary text, is rejected unless it comes from a JSON column of Debezium or from a sink of this converter.
      *
      * @throws DataException if the value does not match the message
      */

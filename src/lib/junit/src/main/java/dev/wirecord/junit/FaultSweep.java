@@ -46,6 +46,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>In a rebalance after delivery, the other records are withheld until the member has rejoined, for at most 10 s. A
  * group without an offset gets one at the delivered record.
+ *
+ * <p>A Fetch fault fires at the first request for its offset. If that is an empty poll, an outage can end before the
+ * records arrive. On a shared mock, it hits the fetch that follows a delivery.
+ *
+ * <p>A printed rule is an ordinary rule, so the test no longer waits for the clients. That of a leader move has the
+ * topic name of its run. A rebalance after delivery and a rolling deployment have no rule: rerun their invocations.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

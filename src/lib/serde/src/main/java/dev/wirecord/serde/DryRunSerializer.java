@@ -31,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A test can serialize its values, and assert that there are no {@link #findings}.
  *
+ * <p>A finding omits the exception's message, which may quote the value. A value that cannot be written or read hides
+ * its other findings. A serializer reports at most 1,000 findings.
+ *
+ * <p>It forwards neither {@code Monitorable} nor {@code ClusterResourceListener}, so the previous serializer and
+ * deserializer get no plugin metrics and no cluster id.
+ *
  * @param <T> the event
  */
 @SuppressWarnings("exports") // JSpecify is not needed at run time.
