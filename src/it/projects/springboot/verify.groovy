@@ -1,4 +1,4 @@
-// The tests ran, and the guide shows their code.
+// The tests ran, and the manual shows their code.
 assert new File(basedir, 'target/surefire-reports/TEST-org.example.OrderListenerTest.xml').text.contains('tests="9"')
 assert new File(basedir, 'target/surefire-reports/TEST-org.example.FaultSweepTest.xml').text.contains('tests="7"')
 // Spring Boot brings JUnit 6, so this project covers the testing modules on that version.
@@ -10,7 +10,7 @@ assert (new File(basedir, 'build.log').text =~ /Started \S+ in /).size() == 4
 def compact = { it.readLines()*.trim().findAll().join('\n') }
 def sources = ['MockKafkaConfiguration', 'OrderListenerTest']
         .collect { compact(new File(basedir, "src/test/java/org/example/${it}.java").text) }
-def page = new File(basedir, '../../../../site/guide/07-test-an-application.md').text
+def page = new File(basedir, '../../../../site/reference/frameworks.md').text
 def section = page.substring(page.indexOf('\n## Test a Spring Boot application')).split('\n## ')[1]
 def shown = (section =~ /(?s)```java\n(.*?)```/).collect { compact(it[1]) }
 assert shown.size() == 2

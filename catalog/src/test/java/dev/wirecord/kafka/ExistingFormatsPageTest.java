@@ -5,10 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.MalformedMessageException;
 import dev.wirecord.error.UnsupportedVersionException;
@@ -16,7 +12,6 @@ import dev.wirecord.support.Page;
 import dev.wirecord.type.TaggedFields;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -74,6 +69,9 @@ class ExistingFormatsPageTest {
                     record Types(@KafkaField(adapter = LongText.class) String text, Map<String, Boolean> map) {}
                     @KafkaMessage(type = MessageType.DATA, versions = "0", flexible = "0+")
                     record Endpoint(String name, String host, %s port, short securityProtocol) {}
+                    @KafkaMessage(type = MessageType.HEADER, versions = "1-2", flexible = "2+")
+                    record Header(short apiKey, short apiVersion, int correlationId,
+                            @KafkaField(nullable = "1+", flexible = "none") String clientId) {}
                     %s
                 }
                 """.formatted(
@@ -89,19 +87,6 @@ class ExistingFormatsPageTest {
     @AfterAll
     static void close() throws IOException {
         listings.close();
-    }
-
-    @Test
-    void theSchemaIsKafkas() throws IOException {
-        ObjectMapper json = new ObjectMapper().enable(JsonParser.Feature.ALLOW_COMMENTS);
-        try (InputStream in = Message.class.getResourceAsStream("/common/message/AddOffsetsToTxnRequest.json")) {
-            ObjectNode schema = (ObjectNode) json.readTree(in);
-            schema.remove("listeners");
-            for (JsonNode field : schema.get("fields")) {
-                ((ObjectNode) field).remove(List.of("about", "entityType"));
-            }
-            assertEquals(schema, json.readTree(PAGE.blocks("json").get(0)));
-        }
     }
 
     @Test

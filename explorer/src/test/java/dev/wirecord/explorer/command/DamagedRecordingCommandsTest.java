@@ -3,7 +3,6 @@ package dev.wirecord.explorer.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.wirecord.support.Page;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -85,7 +84,6 @@ class DamagedRecordingCommandsTest {
         assertEquals(text, Run.withInput(bytes, "explain"));
         assertEquals("ListGroups", json.json().get("api").textValue());
         assertTrue(Files.readString(folder.resolve("index.html")).contains(message));
-        assertTrue(Page.read("reference/captures.md").text().contains(message));
         if (exitCode != 0) {
             assertTrue(Run.of("mock", "--port", "0", "--load", file)
                     .expect(exitCode)

@@ -526,26 +526,28 @@ class KafkaSchemaTest {
                 List.of(page.blocks("text").get(0).strip().replaceAll("\\s+", " ")), Page.matches("(\\[Kafka.*)", log));
     }
 
-    @Test
-    void theManualListsNamesThatAreCompared() throws IOException {
-        String table = Page.read("reference/existing-formats.md").text();
-        List<String> rows = Page.matches("(?m)^\\| (`.*` \\| \\d+ \\| .*) \\|$", table);
-        assertEquals(7, rows.size());
-        for (String row : rows) {
-            String[] cells = row.split(" \\| ", -1);
-            for (String name : Page.matches("`(.*?)`", cells[0])) {
-                String record =
-                        declaration(cells[1] + " " + name.replaceFirst(".*\\.", "") + " 4 none", "double a", "");
-                String log = compile(file(name.contains(".") ? "interface Produce { " + record + " }" : record));
+    @ParameterizedTest
+    @CsvSource({
+        "MyProduceRequest, 0, ProduceRequest",
+        "Produce.Request, 0, ProduceRequest",
+        "FetchResponseV16, 1, FetchResponse",
+        "KafkaFetchResponseBody, 1, FetchResponse",
+        "APIVersionsRequest, 18, ApiVersionsRequest",
+        "ApiVersionRequest, 18, ApiVersionsRequest",
+        "OffsetRequest, 2, ListOffsetsRequest",
+        "KafkaOffsetsRequest, 2, ListOffsetsRequest",
+        "GroupCoordinatorRequest, 10, FindCoordinatorRequest",
+        "CommitOffsetRequest, 2,",
+        "FetchDataRequest, 1,",
+        "StockRequest, 1,"
+    })
+    void theNameOfARecordSelectsKafkasSchema(String name, int apiKey, String schema) throws IOException {
+        String record = declaration(apiKey + " " + name.replaceFirst(".*\\.", "") + " 4 none", "double a", "");
+        String log = compile(file(name.contains(".") ? "interface Produce { " + record + " }" : record));
 
-                assertEquals(
-                        Page.matches("`(.*?)`", cells[2]),
-                        Page.matches("Kafka's (\\w+) v4", log).stream()
-                                .distinct()
-                                .toList(),
-                        name);
-            }
-        }
+        assertEquals(
+                schema == null ? List.of() : List.of(schema),
+                Page.matches("Kafka's (\\w+) v4", log).stream().distinct().toList());
     }
 
     private String compile(JavaFileObject source) throws IOException {

@@ -20,13 +20,15 @@ class LinksTest {
     private static final Path INDEX = ROOT.resolve("src/site/index.md");
 
     @Test
-    void theIndexListsEveryPage() throws IOException {
+    void theIndexOrTheArchitectureListsEveryPage() throws IOException {
         List<Path> unlisted = MarkdownFiles.under(INDEX.getParent());
         assertTrue(unlisted.remove(INDEX));
-
         links(INDEX).forEach(link -> unlisted.remove(target(INDEX, link)));
-
-        assertEquals(List.of(), unlisted, "pages to add to index.md");
+        Path architecture = ROOT.resolve("ARCHITECTURE.md");
+        links(architecture).stream()
+                .filter(link -> link.startsWith("src/site/design/"))
+                .forEach(link -> unlisted.remove(target(architecture, link)));
+        assertEquals(List.of(), unlisted, "pages to add to index.md, or design pages to add to ARCHITECTURE.md");
     }
 
     @Test

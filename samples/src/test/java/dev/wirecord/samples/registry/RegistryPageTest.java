@@ -67,7 +67,7 @@ class RegistryPageTest {
     }
 
     @Test
-    void theLookupsReturnAndThrowWhatTheTableStates() {
+    void theLookupsReturnACodecOrThrow() {
         assertSame(LeaseRequestCodec.INSTANCE, registry.request(1300));
         assertSame(LeaseResponseCodec.INSTANCE, registry.response(1300));
         assertSame(LeaseRequestCodec.INSTANCE, registry.codec(LeaseRequest.class));
@@ -127,7 +127,6 @@ class RegistryPageTest {
         out.println(version);
 
         LeaseResponse response = new LeaseResponse(true);
-        // tag::manual[]
         Frames frames = new Frames(registry);
         byte[] sent = frames.encodeRequest(new RequestHeader(1300, version, 7, "app"), request);
 
@@ -136,7 +135,6 @@ class RegistryPageTest {
         byte[] reply = frames.encodeResponse(1300, version, header, response);
 
         ResponseFrame<?> decoded = frames.decodeResponse(ByteBuffer.wrap(reply), 1300, version);
-        // end::manual[]
         out.println(HexFormat.ofDelimiter(" ").formatHex(sent));
         out.println(decoded.body());
 

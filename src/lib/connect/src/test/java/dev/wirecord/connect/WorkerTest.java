@@ -109,8 +109,7 @@ class WorkerTest {
             Files.writeString(directory.resolve(type.getSimpleName() + ".json"), Messages.schemaText(type));
         }
         // This worker lacks Debezium; DebeziumTest checks that block.
-        String manual = Stream.of("guide/10-other-systems.md", "reference/connect.md")
-                .flatMap(page -> Page.read(page).blocks("properties").stream())
+        String manual = Page.read("reference/connect.md").blocks("properties").stream()
                 .filter(block -> !block.contains("io.debezium"))
                 .collect(Collectors.joining("\n"))
                 .replace("/etc/kafka/schemas/", "");

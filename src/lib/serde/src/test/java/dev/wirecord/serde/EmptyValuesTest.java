@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /** Runs the manual's wrapper for topics in which an empty value means null. */
 class EmptyValuesTest {
 
-    // tag::manual[]
     public static class EmptyAsNull<T> implements Deserializer<T> {
         private final Deserializer<T> delegate = new WirecordDeserializer<>();
 
@@ -42,7 +41,6 @@ class EmptyValuesTest {
             delegate.close();
         }
     }
-    // end::manual[]
 
     @Test
     void anEmptyValueIsAnErrorDespiteAFallback() {

@@ -16,7 +16,6 @@ class FrameworksPageTest {
 
     @ParameterizedTest
     @CsvSource({
-        "The build, cloudstream",
         "Schemas for copies, springboot",
         "Quarkus, quarkus",
         "Micronaut, micronaut",

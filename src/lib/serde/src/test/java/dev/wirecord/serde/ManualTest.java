@@ -64,7 +64,7 @@ class ManualTest {
 
     @Test
     void everyJavaExampleIsFromATest() {
-        assertEquals(JavaSource.ofTest(EmptyValuesTest.class).examples(), Manual.PAGE.blocks("java"));
+        assertEquals(List.of(), Manual.PAGE.blocks("java"));
         assertEquals(JavaSource.ofTest(ShopListener.class).examples(), Manual.SPRING.blocks("java"));
     }
 }
