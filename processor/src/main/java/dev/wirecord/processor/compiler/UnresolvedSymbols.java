@@ -55,14 +55,19 @@ final class UnresolvedSymbols extends TreePathScanner<Void, Void> {
         if (tree.getQualifiedIdentifier() instanceof MemberSelectTree name) {
             Element owner = trees.getElement(new TreePath(getCurrentPath(), name.getExpression()));
             if (name.getIdentifier().contentEquals("*")) {
-                found |= owner instanceof PackageElement
-                        && owner.getEnclosedElements().isEmpty();
+                found |= owner instanceof PackageElement imported && isEmpty(imported);
             } else if (tree.isStatic() && owner instanceof TypeElement type) {
                 found |= elements.getAllMembers(type).stream()
                         .noneMatch(member -> member.getSimpleName().contentEquals(name.getIdentifier()));
             }
         }
         return super.visitImport(tree, null);
+    }
+
+    private boolean isEmpty(PackageElement imported) {
+        // Listing the members reads each class file of the package, and the lookup finds only a package with classes.
+        return elements.getPackageElement(imported.getQualifiedName()) == null
+                && imported.getEnclosedElements().isEmpty();
     }
 
     private void checkType() {
