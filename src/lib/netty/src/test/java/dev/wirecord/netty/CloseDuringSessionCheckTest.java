@@ -1,0 +1,221 @@
+package dev.wirecord.netty;
+
+import static dev.wirecord.conversation.ApiKeys.PRODUCE;
+import static dev.wirecord.netty.KafkaFrames.heartbeat;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.wirecord.net.filter.FilterChain;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A close forwards the requests with acks=0 that wait for a session check, but not before the broker could refuse the client. */
+class CloseDuringSessionCheckTest extends SocketFixture {
+
+    private static final byte[] ACKS_ZERO = KafkaFrames.produce(1, 0, "orders", 10);
+
+    @Test
+    void closeForwardsAcksZeroOnceTheBrokerConfirmsTheSession() throws Exception {
+        try (Gateway gateway = new Gateway()) {
+            gateway.send(ACKS_ZERO, ACKS_ZERO, ACKS_ZERO);
+            try (Socket broker = gateway.accept()) {
+                ByteBuffer check = readFrame(broker);
+
+                var _ = gateway.channel().close();
+                broker.getOutputStream().write(offerWithoutSasl(check));
+
+                assertEquals(List.of(PRODUCE, PRODUCE, PRODUCE), remainingApiKeys(broker));
+            }
+        }
+    }
+
+    /** Has both kinds of close, so that it waits for a stall only once. */
+    @Test
+    void closeForwardsAcksZeroToAStalledBroker() throws Exception {
+        try (Gateway abrupt = new Gateway();
+                Gateway graceful = new Gateway()) {
+            abrupt.send(ACKS_ZERO, heartbeat(2, "g"), ACKS_ZERO);
+            graceful.send(heartbeat(2, "g"), ACKS_ZERO, heartbeat(3, "g"), ACKS_ZERO);
+
+            var _ = graceful.channel().close();
+            assertEquals(List.of(PRODUCE, PRODUCE), graceful.apiKeysAfterTheCheck());
+
+            abrupt.closeFromAnEarlierHandler();
+            assertEquals(List.of(PRODUCE, PRODUCE), abrupt.apiKeysAfterTheCheck());
+        }
+    }
+
+    /** An event loop that shuts down closes its channels in any order, and so can close the broker's first. */
+    @Test
+    void aShutdownThatClosesTheClientFirstForwardsAcksZero() throws Exception {
+        try (Gateway gateway = new Gateway()) {
+            gateway.send(ACKS_ZERO, ACKS_ZERO);
+            try (Socket broker = gateway.accept()) {
+                readFrame(broker);
+
+                threads.execute(() -> {
+                    var _ = threads.shutdownGracefully(0, TIMEOUT_SECONDS, SECONDS);
+                    gateway.closeFromAnEarlierHandler();
+                });
+
+                assertEquals(List.of(PRODUCE, PRODUCE), remainingApiKeys(broker));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noFilterRunsForAClientThatTheBrokerDisconnects(boolean programClosesFirst) throws Exception {
+        try (Gateway gateway = new Gateway()) {
+            gateway.send(ACKS_ZERO, ACKS_ZERO);
+            try (Socket broker = gateway.accept()) {
+                readFrame(broker);
+
+                // In one task, so that no timer runs in between.
+                threads.submit(() -> {
+                            if (programClosesFirst) {
+                                var _ = gateway.channel().close();
+                            }
+                            broker.shutdownOutput();
+                            return null;
+                        })
+                        .sync();
+
+                assertEquals(List.of(), remainingApiKeys(broker));
+            }
+            assertEquals(-1, gateway.client.getInputStream().read());
+            assertEquals(List.of(), gateway.filtered);
+        }
+    }
+
+    /** A client can cause such a close, for example with a reset that fails a write. */
+    @Test
+    void anAbruptCloseRunsNoFilterBeforeTheBrokerCouldRefuseTheClient() throws Exception {
+        try (Gateway gateway = new Gateway()) {
+            gateway.channel().pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+                @Override
+                public void channelReadComplete(ChannelHandlerContext ctx) {
+                    ctx.fireChannelReadComplete();
+                    var _ = ctx.close();
+                }
+            });
+
+            gateway.send(ACKS_ZERO);
+
+            assertEquals(List.of(), gateway.apiKeysAfterTheCheck());
+            assertFalse(gateway.channel().isOpen());
+            assertEquals(List.of(), gateway.filtered);
+        }
+    }
+
+    private static byte[] offerWithoutSasl(ByteBuffer request) {
+        ApiVersionsResponseData offer = new ApiVersionsResponseData();
+        offer.apiKeys().add(new ApiVersionsResponseData.ApiVersion().setApiKey((short) PRODUCE));
+        return KafkaFrames.response(request.getInt(4), request.getShort(2), offer);
+    }
+
+    /** Reads a frame, and returns it without its size prefix. */
+    private static ByteBuffer readFrame(Socket socket) throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        return ByteBuffer.wrap(in.readNBytes(in.readInt()));
+    }
+
+    private static List<Integer> remainingApiKeys(Socket broker) throws IOException {
+        List<Integer> apiKeys = new ArrayList<>();
+        ByteBuffer frames = ByteBuffer.wrap(broker.getInputStream().readAllBytes());
+        for (int at = 0; at < frames.limit(); at += Integer.BYTES + frames.getInt(at)) {
+            apiKeys.add((int) frames.getShort(at + Integer.BYTES));
+        }
+        return apiKeys;
+    }
+
+    /** A relay with one client, in front of a socket on which the test plays the broker. */
+    private final class Gateway implements AutoCloseable {
+
+        final List<Integer> filtered = new CopyOnWriteArrayList<>();
+        final Socket client;
+
+        private final ServerSocket brokerPort = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        private final CompletableFuture<Channel> channel = new CompletableFuture<>();
+        private final Semaphore bytesRead = new Semaphore(0);
+
+        Gateway() throws IOException {
+            brokerPort.setSoTimeout(TIMEOUT_SECONDS * 1000);
+            FilterChain chain = FilterChain.of((request, context, next) -> {
+                filtered.add(request.apiKey());
+                return next.send(request);
+            });
+            client = connect(listen(accepted -> {
+                accepted.pipeline()
+                        .addLast(
+                                new ChannelInboundHandlerAdapter() {
+                                    @Override
+                                    public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+                                        int length = ((ByteBuf) bytes).readableBytes();
+                                        ctx.fireChannelRead(bytes);
+                                        bytesRead.release(length);
+                                    }
+                                },
+                                new KafkaFrameDecoder(),
+                                KafkaFilterHandler.builder(chain).build(),
+                                new KafkaRelay(brokerPort.getLocalSocketAddress()));
+                channel.complete(accepted);
+            }));
+        }
+
+        Channel channel() {
+            return channel.join();
+        }
+
+        /** Sends each request once the gateway has read the previous one, as a producer does over time. */
+        void send(byte[]... requests) throws IOException, InterruptedException {
+            for (byte[] request : requests) {
+                client.getOutputStream().write(request);
+                assertTrue(bytesRead.tryAcquire(request.length, TIMEOUT_SECONDS, SECONDS), "the gateway does not read");
+            }
+        }
+
+        /** Closes as an idle timeout at the head of the pipeline does, which the filter handler cannot delay. */
+        void closeFromAnEarlierHandler() {
+            var _ = channel().pipeline().firstContext().close();
+        }
+
+        Socket accept() throws IOException {
+            Socket broker = brokerPort.accept();
+            broker.setSoTimeout(TIMEOUT_SECONDS * 1000);
+            return broker;
+        }
+
+        List<Integer> apiKeysAfterTheCheck() throws IOException {
+            try (Socket broker = accept()) {
+                readFrame(broker);
+                return remainingApiKeys(broker);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            client.close();
+            brokerPort.close();
+        }
+    }
+}
