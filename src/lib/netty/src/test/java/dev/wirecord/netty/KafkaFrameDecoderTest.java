@@ -7,11 +7,15 @@ import static dev.wirecord.netty.KafkaFrames.produce;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.io.ReadLimits;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PoolArenaMetric;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.TooLongFrameException;
@@ -71,6 +75,46 @@ class KafkaFrameDecoderTest {
         assertArrayEquals(frame, consume(decoded));
         assertTrue(allocator.allocatedBytes() <= frame.length * 4L / 3, allocator.allocatedBytes() + " bytes");
         assertFalse(channel.finish());
+    }
+
+    @Test
+    void assemblesLargeFramesInPooledBuffers() {
+        byte[] frame = produce(1, 1, "t", 256 << 10);
+        EmbeddedChannel channel = new EmbeddedChannel(new KafkaFrameDecoder());
+        long before = pooledAllocations();
+
+        for (int i = 0; i < 10; i++) {
+            feed(channel, frame, 64 << 10);
+            assertArrayEquals(frame, consume(channel.readInbound()));
+        }
+
+        long pooled = pooledAllocations() - before;
+        assertTrue(pooled >= 10, pooled + " pooled buffers");
+        assertFalse(channel.finish());
+    }
+
+    /** Counts the large buffers that came from the pool's chunks. */
+    private static long pooledAllocations() {
+        return PooledByteBufAllocator.DEFAULT.metric().directArenas().stream()
+                .mapToLong(PoolArenaMetric::numNormalAllocations)
+                .sum();
+    }
+
+    @Test
+    void keepsAnAllocatorThatTheProgramHasChosen() {
+        EmbeddedChannel configured = new EmbeddedChannel();
+        configured.config().setAllocator(allocator);
+        configured.pipeline().addLast(new KafkaFrameDecoder());
+        assertSame(allocator, configured.alloc());
+
+        // Netty reads the property only once, so it must have done that before the test sets it.
+        ByteBufAllocator byProperty = ByteBufAllocator.DEFAULT;
+        System.setProperty("io.netty.allocator.type", "adaptive");
+        try {
+            assertSame(byProperty, new EmbeddedChannel(new KafkaFrameDecoder()).alloc());
+        } finally {
+            System.clearProperty("io.netty.allocator.type");
+        }
     }
 
     @Test

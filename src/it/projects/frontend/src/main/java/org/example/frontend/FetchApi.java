@@ -118,7 +118,7 @@ final class FetchApi {
                 return Records.EMPTY;
             }
             // Netty sends direct memory without a copy, so the buffer is in use until the response is written.
-            ByteBuf buffer = ByteBufAllocator.DEFAULT.directBuffer(size);
+            ByteBuf buffer = PooledByteBufAllocator.DEFAULT.directBuffer(size);
             context.afterResponse(buffer::release);
             return Records.viewOf(log.read(entries.iterator().next().position(), buffer.nioBuffer(0, size)));
         }
