@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("broker")
 class DeadLetterQueueTest {
 
-    // The first config is the one that gateways.md advises.
+    // The first config is the one that the sample's README advises.
     private static final Map<String, String> BROKER_CONFIG = Map.of(
             "errors.deadletterqueue.topic.name.prefix", "",
             "group.share.heartbeat.interval.ms", "200",

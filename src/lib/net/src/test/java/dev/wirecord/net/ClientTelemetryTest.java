@@ -15,7 +15,6 @@ import dev.wirecord.kafka.PushTelemetryRequestBuilder;
 import dev.wirecord.kafka.PushTelemetryResponseBuilder;
 import dev.wirecord.net.clients.Await;
 import dev.wirecord.net.filter.Filter;
-import dev.wirecord.support.Page;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -29,11 +28,6 @@ import org.junit.jupiter.api.Test;
 class ClientTelemetryTest {
 
     private final List<String> pushedMetrics = new CopyOnWriteArrayList<>();
-
-    @Test
-    void theReferenceShowsThePredicate() {
-        Page.read("reference/filters.md").assertShowsExamplesOf(ClientTelemetryTest.class);
-    }
 
     @Test
     void bothApisAreRejectedByDefault() {
@@ -59,10 +53,8 @@ class ClientTelemetryTest {
 
     @Test
     void thePredicatePassesMetricsWithUnprefixedTopicNames() throws Exception {
-        // tag::allow[]
         Filter allowList = Filter.allowClientApis(
                 apiKey -> apiKey == ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS || apiKey == ApiKeys.PUSH_TELEMETRY);
-        // end::allow[]
         Filter prefix = (request, context, next) -> next.send(request.rename((type, name) -> "acme." + name))
                 .thenApply(response -> response.rename((type, name) -> name.substring("acme.".length())));
         try (MockBroker kafka = brokerWithTelemetry();

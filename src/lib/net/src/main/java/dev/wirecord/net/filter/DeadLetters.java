@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the records of one fetch that a broker has copied to the dead letter topic of a share group, past the record filter.
- * The header that names their source has the broker's name of that topic, which later filters can have changed.
+ * The header that names their source has the broker's name of that topic, which later filters can have changed. If one of
+ * them hides the source, or renames the dead letter topic without {@code rename}, the source counts as selected.
  */
 final class DeadLetters {
 
