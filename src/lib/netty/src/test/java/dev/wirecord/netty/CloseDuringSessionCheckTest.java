@@ -12,6 +12,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -111,13 +112,16 @@ class CloseDuringSessionCheckTest extends SocketFixture {
     @Test
     void anAbruptCloseRunsNoFilterBeforeTheBrokerCouldRefuseTheClient() throws Exception {
         try (Gateway gateway = new Gateway()) {
-            gateway.channel().pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            ChannelInboundHandlerAdapter closer = new ChannelInboundHandlerAdapter() {
                 @Override
                 public void channelReadComplete(ChannelHandlerContext ctx) {
                     ctx.fireChannelReadComplete();
                     var _ = ctx.close();
                 }
-            });
+            };
+            // On the event loop, or the request could arrive before Netty has finished adding the handler.
+            ChannelPipeline pipeline = gateway.channel().pipeline();
+            threads.submit(() -> pipeline.addFirst(closer)).sync();
 
             gateway.send(ACKS_ZERO);
 
