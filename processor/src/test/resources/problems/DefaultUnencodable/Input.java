@@ -8,6 +8,6 @@ class Input {
     @KafkaMessage(type = MessageType.DATA, versions = "0")
     record Quota(
             @KafkaField(defaultValue = "a\ud83d") String unpaired,
-    //                                 ^ note [DefaultUnencodable] The default of unpaired has an unpaired surrogate, which is encoded as "?". Set the field explicitly. Change `defaultValue` only if the field is unreleased.
+    //                                 ^ [DefaultUnencodable] The default of unpaired has an unpaired surrogate, which is encoded as "?". For a new field, change `defaultValue`. If the field is already released, set it explicitly, and add `@SuppressWarnings("wirecord")`.
             @KafkaField(defaultValue = "a\ud83d\ude00") String paired) {}
 }

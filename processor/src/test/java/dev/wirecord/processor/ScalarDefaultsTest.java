@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -76,11 +77,25 @@ class ScalarDefaultsTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("unencodable")
-    void unencodableStringsGetANoteAndWorkWhereOmitted(String text) throws ReflectiveOperationException {
-        Compilation compilation = compile("String", "INFERRED", text);
-        assertDefault(compilation, text, 0, 3);
-        assertEquals(1, compilation.notes().size());
-        assertTrue(compilation.notes().get(0).getMessage(Locale.ROOT).startsWith("[DefaultUnencodable]"));
+    void unencodableStringsFailUnlessSuppressedAndThenWorkWhereOmitted(String text) throws ReflectiveOperationException {
+        Compilation rejected = compile("String", "INFERRED", text);
+        assertEquals(1, rejected.errors().size());
+        assertTrue(rejected.errors().get(0).getMessage(Locale.ROOT).startsWith("[DefaultUnencodable]"));
+
+        assertDefault(compile("@SuppressWarnings(\"wirecord\") String", "INFERRED", text), text, 0, 3);
+    }
+
+    @Test
+    void aStructWithoutAMessageChecksTheRecordsInIt() {
+        Compilation compilation = Compilations.compile(source("shop.Line", """
+                @KafkaStruct
+                public record Line(Note note) {
+                    public record Note(@KafkaField(defaultValue = "null") String text) {}
+                }
+                """));
+
+        assertEquals(1, compilation.errors().size());
+        assertTrue(compilation.errors().get(0).getMessage(Locale.ROOT).startsWith("[DefaultNull]"));
     }
 
     private static void assertDefault(Compilation compilation, Object expected, int... versions)

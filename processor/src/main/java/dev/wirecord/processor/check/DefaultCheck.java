@@ -46,7 +46,8 @@ final class DefaultCheck implements MessageCheck {
                     field.defaultValue().anchor(), Problem.DEFAULT_UNREADABLE, text, field.component(), e.getMessage());
             return;
         }
-        if (KafkaTypes.scalar(field) == ScalarType.STRING) {
+        if (KafkaTypes.scalar(field) == ScalarType.STRING
+                && !field.defaultValue().anchor().isMeant()) {
             checkEncodable(field, text, diagnostics);
         }
         Versions versions = Ranges.read(field.versions()).orElse(Versions.NONE);
