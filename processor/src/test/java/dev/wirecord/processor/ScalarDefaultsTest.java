@@ -77,7 +77,8 @@ class ScalarDefaultsTest {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("unencodable")
-    void unencodableStringsFailUnlessSuppressedAndThenWorkWhereOmitted(String text) throws ReflectiveOperationException {
+    void unencodableStringsFailUnlessSuppressedAndThenWorkWhereOmitted(String text)
+            throws ReflectiveOperationException {
         Compilation rejected = compile("String", "INFERRED", text);
         assertEquals(1, rejected.errors().size());
         assertTrue(rejected.errors().get(0).getMessage(Locale.ROOT).startsWith("[DefaultUnencodable]"));
