@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -22,8 +23,6 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
-import javax.lang.model.util.Elements;
-import javax.lang.model.util.Types;
 
 /** Checks the annotations of Java types where they are written, so that a library's errors do not wait for its users. */
 public final class TypeAnnotations {
@@ -37,19 +36,17 @@ public final class TypeAnnotations {
             KafkaUnknown.class,
             KafkaValue.class);
 
-    private final Elements elements;
-    private final Types typeUtils;
+    private final ProcessingEnvironment environment;
     private final Diagnostics misplaced = new Diagnostics();
     private final Set<TypeElement> types = new LinkedHashSet<>();
 
-    private TypeAnnotations(Elements elements, Types typeUtils) {
-        this.typeUtils = typeUtils;
-        this.elements = elements;
+    private TypeAnnotations(ProcessingEnvironment environment) {
+        this.environment = environment;
     }
 
     /** Returns the problems of the round's annotated elements. */
-    public static List<Diagnostics> check(Elements elements, Types types, RoundEnvironment round) {
-        TypeAnnotations found = new TypeAnnotations(elements, types);
+    public static List<Diagnostics> check(ProcessingEnvironment environment, RoundEnvironment round) {
+        TypeAnnotations found = new TypeAnnotations(environment);
         ALL.forEach(annotation ->
                 round.getElementsAnnotatedWith(annotation).forEach(element -> found.add(element, annotation)));
         return Stream.concat(Stream.of(found.misplaced), found.types.stream().map(found::checkType))
@@ -128,7 +125,7 @@ public final class TypeAnnotations {
     private Diagnostics checkType(TypeElement type) {
         Diagnostics diagnostics = new Diagnostics();
         // Bundles matter only for the notes of an event, which is read separately.
-        ReadContext context = new ReadContext(elements, typeUtils, diagnostics, type, any -> false);
+        ReadContext context = new ReadContext(environment, diagnostics, type, any -> false);
         switch (type.getKind()) {
             case ENUM -> new EnumReader(context, type).check(SourceAnchor.at(type));
             case RECORD -> new WrapperReader(context, type).check();
