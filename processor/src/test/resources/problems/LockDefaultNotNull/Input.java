@@ -2,7 +2,6 @@ package org.example;
 
 import dev.wirecord.annotation.*;
 import dev.wirecord.type.TaggedFields;
-import java.math.BigDecimal;
 
 class Input {
 
@@ -10,7 +9,7 @@ class Input {
     record Order(
  // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockDefaultNotNull/wire.lock is out of date for org.example.Input.Order. Run a clean build in the default mode, `update`, and commit the file.
             @KafkaField(tag = 0, nullable = "0+")
-            BigDecimal limit,
-            //         ^ note [LockDefaultNotNull] limit is new and nullable, but values without it read as empty or zero, and not as null. Unless that is intended, revert this edit in wire.lock (if it is already merged, see "Undo a merged edit" in the manual's lock.md) and write `@KafkaField(tag = 0, nullable = "0+", defaultValue = "null") BigDecimal limit`.
+            String coupon,
+            //     ^ note [LockDefaultNotNull] coupon is new and nullable, but values without it read as empty or zero, and not as null. Unless that is intended, revert this edit in wire.lock (if it is already merged, see "Undo a merged edit" in the manual's lock.md) and write `@KafkaField(tag = 0, nullable = "0+", defaultValue = "null") String coupon`.
             TaggedFields unknown) {}
 }

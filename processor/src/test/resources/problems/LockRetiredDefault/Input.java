@@ -4,7 +4,7 @@ import dev.wirecord.annotation.*;
 
 class Input {
 
-    @KafkaEvent(byName = false)
+    @KafkaMessage(type = MessageType.DATA, versions = "1", flexible = "0+")
     record Order() {
         @KafkaRetired
         record Retired(@KafkaField(after = "") byte status) {}

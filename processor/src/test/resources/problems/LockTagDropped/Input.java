@@ -4,7 +4,7 @@ import dev.wirecord.annotation.*;
 
 class Input {
 
-    @KafkaEvent(byName = false)
+    @KafkaMessage(type = MessageType.DATA, versions = "1", flexible = "0+")
     record Order(
  // ^ [LockOutOfDate] The wire lock src/test/resources/problems/LockTagDropped/wire.lock is out of date for org.example.Input.Order. Run a clean build in the default mode, `update`, and commit the file.
             int count,

@@ -32,7 +32,8 @@ abstract class CopyFixture extends LockFixture {
 
     /** Releases the producer; {@code declaration} follows the annotation. */
     Workspace produce(String declaration) throws IOException {
-        return produce(file("producer.Event", "@KafkaEvent(byName = true) public " + declaration));
+        return produce(
+                file("producer.Event", "@KafkaEvent(byName = true, dropsUnknownFields = true) public " + declaration));
     }
 
     Workspace produce(JavaFileObject source) throws IOException {

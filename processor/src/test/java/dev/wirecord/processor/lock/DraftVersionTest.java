@@ -119,7 +119,10 @@ class DraftVersionTest extends LockFixture {
         assertNotes(
                 List.of("[LockMeaning]"),
                 clean(),
-                declare("shop.Order", type, fields("int") + ", @KafkaField(tag = 0) java.time.LocalDate tip"));
+                declare(
+                        "shop.Order",
+                        type,
+                        fields("int") + ", @KafkaField(tag = 0, absent = \"0\") java.util.OptionalInt tip"));
     }
 
     @Test
@@ -179,6 +182,6 @@ class DraftVersionTest extends LockFixture {
         assertCompiles(clean(), OrderFixture.order("0-1", true, "long at", ""));
 
         // The note advises a field in the next version, which is another one after the draft.
-        assertNotes(List.of(MEANING), clean(), OrderFixture.order("0-1", true, "Instant at", ""));
+        assertNotes(List.of(MEANING), clean(), OrderFixture.order("0-1", true, "@(absent = '0') OptionalLong at", ""));
     }
 }

@@ -15,8 +15,8 @@ final class EditedOrder {
 
     /** The kinds of message, which get different advice. */
     enum Kind {
-        BY_POSITION("@KafkaEvent(byName = false, versions = '%s')"),
-        BY_NAME("@KafkaEvent(byName = true, versions = '%s')"),
+        BY_POSITION("@KafkaEvent(byName = false, dropsUnknownFields = true, versions = '%s')"),
+        BY_NAME("@KafkaEvent(byName = true, dropsUnknownFields = true, versions = '%s')"),
         DATA(
                 "@KafkaMessage(type = MessageType.DATA, flexible = '0+', adapters = MillisInstant.class, versions = '%s')"),
         CLASSIC("@KafkaMessage(type = MessageType.DATA, adapters = MillisInstant.class, versions = '%s')"),
@@ -87,6 +87,11 @@ final class EditedOrder {
     int addVersion() {
         versions = Versions.range(1, versions.highest() + 1);
         return versions.highest();
+    }
+
+    /** Confirms the edits of the retired components, which change the bytes of an event by position. */
+    void confirmRetired() {
+        retired.replaceAll(component -> LockFixture.CONFIRMED + component);
     }
 
     /** Applies everything that the advice has between backticks. */

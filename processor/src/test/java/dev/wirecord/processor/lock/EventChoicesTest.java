@@ -89,7 +89,9 @@ class EventChoicesTest extends AdviceFixture {
 
         MessageCodec<Object> kept = build(clean(), event.formatted(edits.get(0) + " " + hidden, ""));
         assertArrayEquals(stored, kept.encodeWithVersion(kept.decodeWithVersion(stored), 1));
-        MessageCodec<Object> retired = build(clean(), event.formatted("", edits.get(1)));
+        // By position, retiring a field changes the bytes of a key, which must be confirmed.
+        String retiring = edits.get(1).replace("Retired(", isByName ? "Retired(" : "Retired(" + CONFIRMED);
+        MessageCodec<Object> retired = build(clean(), event.formatted("", retiring));
         Object read = retired.decodeWithVersion(stored);
         assertEquals(create(retired, "7", 3), read);
         assertFalse(new String(retired.encodeWithVersion(read, 1), ISO_8859_1).contains("SECRET"));
@@ -234,7 +236,7 @@ class EventChoicesTest extends AdviceFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aTransientPropertyCanBeStoredWithoutBreakingOldValues(boolean isByName) throws Exception {
-        String event = "@KafkaEvent(byName = " + isByName + ") public class Order {"
+        String event = "@KafkaEvent(dropsUnknownFields = true, byName = " + isByName + ") public class Order {"
                 + " public String id = \"7\"; %s @JsonProperty String coupon; }";
         List<String> code = Page.code(error("ClassPropertyTransient", clean(), event.formatted("transient")));
         MessageCodec<Object> old = build(clean(), event.formatted(code.get(code.size() - 1) + " transient"));

@@ -36,10 +36,8 @@ class EvolutionPageTest extends OrderFixture {
     private static final String WIDEN = "Widen an int to a long";
 
     // The note that a declaration gets if it contains the text.
-    private static final Map<String, String> NOTES = Map.of(
-            "@KafkaRetired", "[LockBytesChange]",
-            "SHIPPED", "[LockConstantRemoved]",
-            "versions = \"1-2\"", VERSION_NEW);
+    private static final Map<String, String> NOTES =
+            Map.of("SHIPPED", "[LockConstantRemoved]", "versions = \"1-2\"", VERSION_NEW);
 
     private static final String OLD = "old.";
     private static final Page PAGE = Page.read("reference/evolution.md");
@@ -87,7 +85,7 @@ class EvolutionPageTest extends OrderFixture {
             ```java
             @KafkaEvent(byName = false)
             record Order(int cents, TaggedFields unknown) {
-                @KafkaRetired record Retired(@KafkaField(after = "cents") OpenEnum<Status> status) {}
+                @KafkaRetired record Retired(@SuppressWarnings("wirecord") @KafkaField(after = "cents") OpenEnum<Status> status) {}
             }
             ```
             ```java

@@ -129,7 +129,13 @@ class JavaFactsTest extends OrderFixture {
                 lock(),
                 Files.readString(lock()).replaceFirst("(?m)^  A .*", Matcher.quoteReplacement("  " + line.group(1))));
 
-        release(with(after), after.equals("Instant") ? new String[] {MEANING} : new String[0]);
+        if (after.equals("Instant")) {
+            // The line states that the adapter is gone, but not that its numbers were milliseconds.
+            assertRejected(TIME_NEW, clean("-proc:only"), with(after));
+            release(with(CONFIRMED + after));
+        } else {
+            release(with(after));
+        }
     }
 
     @Test

@@ -148,7 +148,8 @@ class KeptValuesTest extends AdviceFixture {
         List<Integer> counts = new ArrayList<>();
         for (String components : releases) {
             counts.add(RemovedFields.renewals(
-                    compile(declared(BY_NAME, components)).schema()));
+                    compile(declared("@KafkaEvent(byName = true, dropsUnknownFields = true)", components))
+                            .schema()));
         }
 
         assertEquals(List.of(0, 0, 1, 1, 1, 2), counts);

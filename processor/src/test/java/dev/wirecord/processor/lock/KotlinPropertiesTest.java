@@ -56,7 +56,7 @@ class KotlinPropertiesTest extends AdviceFixture {
                 classes,
                 source(
                         "shop.Order",
-                        "@kotlin.Metadata @KafkaEvent(byName = true" + attributes
+                        "@kotlin.Metadata @KafkaEvent(byName = true, dropsUnknownFields = true" + attributes
                                 + ") public final class Order { public final String id; " + members + " }"),
                 source("kotlin.Metadata", "public @interface Metadata {}"),
                 source("kotlin.jvm.internal.DefaultConstructorMarker", "public class DefaultConstructorMarker {}"),
@@ -88,6 +88,17 @@ class KotlinPropertiesTest extends AdviceFixture {
         String log = process("", property("", "String", defaultArgument));
 
         assertFalse(log.contains("error") || log.contains("[LockInitializer"), log);
+    }
+
+    @Test
+    void aPropertyThatGainsNullGetsANoteBecauseItsClassFileCannotConfirmThat() throws IOException {
+        assertEquals(
+                "",
+                process(
+                        "",
+                        "public final int more; public Order(String id, int more) { this.id = id; this.more = more; }"));
+        String log = process("", property("", "Integer", ""));
+        assertTrue(log.contains("Note: " + MEANING) && !log.contains("error"), log);
     }
 
     @Test

@@ -78,10 +78,9 @@ class LockedClassesTest extends LockFixture {
                 clean(),
                 base(""),
                 event("Order", "String a; String c;"));
-        assertNotes(
-                List.of("[LockBytesChange]"),
+        assertCompiles(
                 clean(),
-                base("@KafkaRetired record Retired(String b) {}"),
+                base("@KafkaRetired record Retired(" + CONFIRMED + "String b) {}"),
                 event("Order", "String a; String c;"));
     }
 

@@ -18,7 +18,7 @@ class LockedDoublesTest extends CopyFixture {
 
     private static final String SOURCE = """
             public class Shop {
-                @KafkaEvent(byName = true)
+                @KafkaEvent(byName = true, dropsUnknownFields = true)
                 public record Quota(@KafkaField(defaultValue = "1e18") float limit) {}
 
                 @KafkaMessage(type = MessageType.DATA, versions = "0-1", flexible = "0+")

@@ -33,11 +33,6 @@ class MeaningNotesTest extends OrderFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            long                      | Instant                            | a was a plain value, and is now read as milliseconds since 1970 | a is now a plain value
-            long                      | LocalTime                          | a was a plain value, and is now read as nanoseconds since midnight | a is now a plain value
-            int                       | LocalDate                          | a was a plain value, and is now read as days | a is now a plain value
-            Set<Long>                 | Set<Instant>                       | a was a plain value | a is now a plain value
-            Map<String, Long>         | Map<String, Duration>              | the value of a was a plain value | the value of a is now a plain value
             byte[]                    | @(adapter = LongText.class) String | a was a plain value, and is now read as UTF-8 text | a is now a plain value
             byte                      | Status                             | a accepted any value | a is now a plain value
             byte                      | Lenient                            | a accepted any value | a is now a plain value
@@ -62,6 +57,25 @@ class MeaningNotesTest extends OrderFixture {
         edit(with(other), notes(forward));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            long              | Instant               | a              | milliseconds since 1970
+            long              | LocalTime             | a              | nanoseconds since midnight
+            int               | LocalDate             | a              | days
+            Set<Long>         | Set<Instant>          | a              | milliseconds since 1970
+            Map<String, Long> | Map<String, Duration> | the value of a | milliseconds
+            """)
+    void aNumberBecomesATimeOnlyIfThatIsConfirmedEachTime(String number, String time, String label, String unit)
+            throws IOException {
+        String error = TIME_NEW + " " + label + " was a plain number, and would now be read as " + unit;
+        assertCompiles(clean("-proc:only"), with(number));
+        assertRejected(error, clean("-proc:only"), with(time));
+        assertCompiles(clean("-proc:only"), with(CONFIRMED + time));
+        assertCompiles(clean("-Awirecord.lock.mode=check", "-proc:only"), with(time));
+        edit(with(number), notes(label + " is now a plain value"));
+        assertRejected(error, clean("-proc:only"), with(time));
+    }
+
     @Test
     void lockOfFormat2GetsNoNoteForAnEarlierEdit() throws IOException {
         Files.writeString(
@@ -70,7 +84,7 @@ class MeaningNotesTest extends OrderFixture {
         release(with("long"));
 
         assertLockContains("  A int64 0+ plain as epoch-millis\n");
-        release(with("Instant"), MEANING);
+        assertRejected(TIME_NEW, clean("-proc:only"), with("Instant"));
     }
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class MissingValuesTest extends AdviceFixture {
 
-    private static final String BY_NAME = "@KafkaEvent(byName = true)";
+    private static final String BY_NAME = "@KafkaEvent(byName = true, dropsUnknownFields = true)";
     private static final String TYPES = """
             public enum Size { @KafkaCode(1) SMALL, @KafkaCode(2) LARGE }
             public enum Color { RED, @KafkaName("Lime") GREEN }
@@ -120,7 +120,7 @@ class MissingValuesTest extends AdviceFixture {
             """)
     void aNewFieldStatesWhetherOldValuesGetItsInitializer(
             boolean isByName, String field, String initializer, String first, String second) throws Exception {
-        String event = isByName ? BY_NAME : "@KafkaEvent(byName = false)";
+        String event = isByName ? BY_NAME : "@KafkaEvent(byName = false, dropsUnknownFields = true)";
         compile(bean(event, ""));
         String released = Files.readString(lock());
         String annotated = (isByName ? "@KafkaField " : "@(tag = 0) ") + field;
@@ -185,6 +185,11 @@ class MissingValuesTest extends AdviceFixture {
         assertEquals(value, readMissing(compile(bean(edits.get(0) + (rest == null ? ";" : rest)))));
         assertEquals(released, Files.readString(lock()));
         editLock(" " + edits.get(1), "");
+        if (after.matches("(Integer|String) x;")) {
+            // Without its default, the field also allows null.
+            error("LockNullAllowed", edited);
+            edited = bean(CONFIRMED + after);
+        }
         assertFalse(value.equals(readMissing(compile(edited))));
     }
 
@@ -195,7 +200,7 @@ class MissingValuesTest extends AdviceFixture {
             double x = 1;   | double x = 1.0;
             int x = 0;      | int x;
             int x = five(); | int x = 5;
-            int x;          | Integer x;
+            int x;          | @SuppressWarnings('wirecord') Integer x;
             """)
     void anEqualDefaultInOtherWordsPasses(String before, String after) throws Exception {
         compile(bean(before));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.testing.compile.JavaFileObjects;
 import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.util.List;
@@ -51,6 +52,10 @@ class OneErrorPerEditTest extends AdviceFixture {
         String error = onlyError(shop(before + "postcode", CONSTANTS));
 
         assertTrue(error.contains(ALL), error);
+        assertEquals(
+                isTagged ? 0 : 1,
+                Page.matches("(never deployed or stored)", error).size(),
+                error);
         for (String message : List.of("CreateRequest", "GetResponse", "ListResponse")) {
             // Another name for an untagged field in the lock would change the API's checksum.
             assertEquals(isTagged, error.contains("in the block of shop.Shop." + message), error);
@@ -67,9 +72,13 @@ class OneErrorPerEditTest extends AdviceFixture {
 
         assertTrue(error.contains("This affects CreateRequest, GetResponse and ListResponse."), error);
         assertEquals(1, Page.matches("(never deployed or stored)", error).size(), error);
-        String log = clean("-proc:only")
-                .compile(shop("String city, " + Page.code(error).getFirst(), CONSTANTS));
-        assertFalse(log.contains("error"), log);
+        // The layout is now compatible, but the event's released programs would still lose the field.
+        JavaFileObject tagged = shop("String city, " + Page.code(error).getFirst(), CONSTANTS);
+        String dropped = onlyError(tagged);
+        assertTrue(dropped.contains(FIELD_DROPPED), dropped);
+        String attributes = "byName = true, " + Page.code(dropped).getLast();
+        String stated = tagged.getCharContent(true).toString().replace("byName = true", attributes);
+        assertCompiles(clean("-proc:only"), JavaFileObjects.forSourceString("shop.Shop", stated));
     }
 
     @ParameterizedTest

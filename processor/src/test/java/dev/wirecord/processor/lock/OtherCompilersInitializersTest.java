@@ -30,8 +30,8 @@ class OtherCompilersInitializersTest extends AdviceFixture {
     private String eclipse(boolean isByName, String fields) throws IOException {
         Path event = Files.writeString(
                 Files.createDirectories(folder.resolve("shop")).resolve("Order.java"),
-                "package shop; import dev.wirecord.annotation.*; @KafkaEvent(byName = " + isByName
-                        + ") public class Order { public String id; " + fields + " }");
+                "package shop; import dev.wirecord.annotation.*; @KafkaEvent(dropsUnknownFields = true, byName = "
+                        + isByName + ") public class Order { public String id; " + fields + " }");
         String classPath =
                 Compilations.classPath().stream().map(File::toString).collect(Collectors.joining(File.pathSeparator));
         String output = Files.createTempDirectory(folder, "output").toString();
@@ -82,7 +82,7 @@ class OtherCompilersInitializersTest extends AdviceFixture {
                 .compile(
                         source(
                                 "shop.Order",
-                                "@kotlin.Metadata @KafkaEvent(byName = true) public final class Order {"
+                                "@kotlin.Metadata @KafkaEvent(byName = true, dropsUnknownFields = true) public final class Order {"
                                         + " public final String id; " + property + " }"),
                         source("kotlin.Metadata", "public @interface Metadata {}"),
                         source("org.jetbrains.annotations.NotNull", "public @interface NotNull {}"));

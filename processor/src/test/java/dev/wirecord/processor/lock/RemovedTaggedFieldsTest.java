@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RemovedTaggedFieldsTest extends CopyFixture {
 
     private static final String EVENT = "@KafkaEvent(byName = true) ";
-    private static final String SUPPRESS = "@SuppressWarnings(\"wirecord\") ";
 
     /** Returns the types that get the note. */
     private static String noted(Workspace workspace, String declaration) {
@@ -47,7 +46,13 @@ class RemovedTaggedFieldsTest extends CopyFixture {
 
         assertEquals(type, noted(clean(), edited));
         assertEquals(type, noted(clean("-Awirecord.lock.mode=check"), edited));
-        assertEquals("", noted(clean(), SUPPRESS + edited));
+        assertEquals("", noted(clean(), CONFIRMED + edited));
+    }
+
+    @Test
+    void anEventThatDropsUnknownFieldsGetsNoNote() throws IOException {
+        assertEquals("", noted(clean(), "EVENT record Order(TaggedFields t) {}"));
+        assertEquals("", noted(clean(), "@KafkaEvent(byName = true, dropsUnknownFields = true) record Order() {}"));
     }
 
     @Test
@@ -59,6 +64,6 @@ class RemovedTaggedFieldsTest extends CopyFixture {
         assertCompiles(library, file("lib.Line", "public record Line() {}"));
 
         assertEquals("Line", noted(clean().with(library), order));
-        assertEquals("", noted(clean().with(library), SUPPRESS + order));
+        assertEquals("", noted(clean().with(library), CONFIRMED + order));
     }
 }

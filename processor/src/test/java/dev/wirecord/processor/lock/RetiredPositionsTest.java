@@ -35,7 +35,7 @@ class RetiredPositionsTest extends OrderFixture {
     void eventHasTheSpecifiedBytes() throws Exception {
         release(event("int id, String fax, int count", ""));
         MessageCodec<Object> codec =
-                release(event("int id, int count", retired("@(after = 'id') String fax")), RETIRED_AS_NULL);
+                release(event("int id, int count", retired(CONFIRMED + "@(after = 'id') String fax")));
 
         assertEquals(
                 "Order[id=7, count=2]",

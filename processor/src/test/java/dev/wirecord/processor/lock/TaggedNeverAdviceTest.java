@@ -25,9 +25,9 @@ class TaggedNeverAdviceTest extends LockFixture {
             true | class Order { String id = "ID"; @KafkaField(%s) String cache = "SECRET"; } \
             | class Order { String id = "ID"; transient String cache = "SECRET"; }
             false | record Order(String id, @KafkaField(%s tag = 0) String cache) { public Order() { this("ID", "SECRET"); } } \
-            | record Order(String id) { public Order() { this("ID"); } @KafkaRetired record Retired(@KafkaField(tag = 0) String cache) {} }
+            | record Order(String id) { public Order() { this("ID"); } @KafkaRetired record Retired(@SuppressWarnings("wirecord") @KafkaField(tag = 0) String cache) {} }
             false | class Order { String id = "ID"; @KafkaField(%s tag = 0) String cache = "SECRET"; } \
-            | class Order { String id = "ID"; transient String cache = "SECRET"; @KafkaRetired record Retired(@KafkaField(tag = 0) String cache) {} }
+            | class Order { String id = "ID"; transient String cache = "SECRET"; @KafkaRetired record Retired(@SuppressWarnings("wirecord") @KafkaField(tag = 0) String cache) {} }
             """)
     void theValueIsNoLongerStoredAndBothProgramsReadEachOther(boolean byName, String released, String advised)
             throws Exception {

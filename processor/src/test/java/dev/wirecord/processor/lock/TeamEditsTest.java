@@ -74,11 +74,12 @@ class TeamEditsTest extends LockFixture {
                 clean(COMPARE),
                 order("String id, @KafkaField(tag = 0) List<String> labels", "Order() { this(null, null, null); }"));
         assertNotes(
-                List.of("[LockBytesChange]", "[LockNullRetired] Retired.id"),
+                List.of("[LockNullRetired] Retired.id"),
                 clean(COMPARE),
                 order(
                         "@KafkaField(tag = 0) int count",
-                        "public Order {} @KafkaRetired record Retired(@KafkaField(after = \"\") String id) {}"));
+                        "public Order {} @KafkaRetired record Retired(" + CONFIRMED
+                                + "@KafkaField(after = \"\") String id) {}"));
     }
 
     @Test

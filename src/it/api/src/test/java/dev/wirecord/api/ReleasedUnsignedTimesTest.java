@@ -47,6 +47,7 @@ class ReleasedUnsignedTimesTest {
     private static final Path RETIRED = Compilation.RELEASED.resolve("unsigned-retired");
     private static final String PACKAGE = "org.example.delivery.";
     private static final String KEEPING = "LocalDate moved, dev.wirecord.type.TaggedFields unknown";
+    private static final String CONFIRMED = "@SuppressWarnings(\"wirecord\") ";
     private static final String DUE = "@KafkaField(type = WireType.UINT16) LocalDate due";
 
     /** The Kafka type of each {@code Value} in the corrected lock, by block. */
@@ -338,7 +339,7 @@ class ReleasedUnsignedTimesTest {
 
         assertError("[LockFieldChanged]", errors);
         assertTrue(errors.contains("[RetiredUnsignedTime]"), errors);
-        project.edit("Delivery", "type = WireType.UINT16, ", "");
+        project.edit("Delivery", "@KafkaField(type = WireType.UINT16, ", CONFIRMED + "@KafkaField(");
         project.check();
     }
 
@@ -428,7 +429,10 @@ class ReleasedUnsignedTimesTest {
 
     private static void assertSkipsRetired(Project project, Path release, String component) throws Exception {
         Files.delete(project.sources.resolve("Examples.java"));
-        project.edit("Delivery", DUE + ", String id) {", "String id) { @KafkaRetired record Old(" + component + ") {}");
+        project.edit(
+                "Delivery",
+                DUE + ", String id) {",
+                "String id) { @KafkaRetired record Old(" + CONFIRMED + component + ") {}");
 
         try (URLClassLoader loader = project.load()) {
             MessageCodec<?> codec = CodecRegistry.codecOf(loader.loadClass(PACKAGE + "Delivery"));

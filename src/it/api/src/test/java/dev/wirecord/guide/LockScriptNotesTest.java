@@ -101,9 +101,10 @@ class LockScriptNotesTest extends LockScriptFixture {
 
     @Test
     void listsTaggedFieldsRemovedForTheChangeThatRemovesThem() throws Exception {
-        write("String id, dev.wirecord.type.TaggedFields unknown", "");
+        String event = "@dev.wirecord.annotation.KafkaEvent(byName = false) record Order(String id%s) {}";
+        Files.writeString(project.resolve("Order.java"), event.formatted(", dev.wirecord.type.TaggedFields unknown"));
         commit("mvn compile");
-        write("String id", "");
+        Files.writeString(project.resolve("Order.java"), event.formatted(""));
         commit("mvn compile");
         assertEquals(List.of("Order.java:1: [TaggedFieldsRemoved]"), places(notes("")));
 

@@ -36,7 +36,9 @@ class LockWorkflowTest extends LockScriptFixture {
         assertNotEquals(0, reverted.status());
         assertTrue(reverted.output().contains("[LockBaseChanged]"), reverted.output());
 
-        write("String id", "@KafkaRetired record Retired(@KafkaField(tag = 0) String coupon) {}");
+        write(
+                "String id",
+                "@KafkaRetired record Retired(@SuppressWarnings(\"wirecord\") @KafkaField(tag = 0) String coupon) {}");
         assertPasses("git checkout -q origin/main -- wire.lock && mvn compile && git commit -qam retire");
         assertPasses(CI);
     }

@@ -21,7 +21,7 @@ final class CiNotes {
 
     /** The notes about the edits that a build accepts, but for which CI requires an override. */
     private static final String WAIVED = "\\[LockFieldRemoved] .*|\\[LockRenamed] Adapter .*"
-            + "|\\[LockBytesChange] .* (became a Map|became a KafkaError|is no longer a KafkaError),.*";
+            + "|\\[Lock(BytesChange|KeyChange)] .* (became a Map|became a KafkaError|is no longer a KafkaError),.*";
 
     private static final int RECORD_COLUMN = 3;
     private static final int TOPIC_COLUMN = 4;
@@ -102,8 +102,10 @@ final class CiNotes {
         return name.startsWith(message.body().name().packageName() + ".");
     }
 
-    /** Puts each note on one line. */
+    /** Puts each note on one line, and drops the advice for a confirmed edit, which differs for its reviewer. */
     private static Set<String> normalized(Stream<String> notes) {
-        return notes.map(note -> note.replaceAll("\\s+", " ")).collect(Collectors.toCollection(TreeSet::new));
+        return notes.map(note -> note.replaceAll("\\s+", " "))
+                .map(note -> ConfirmedEdits.isConfirmable(note) ? note.replaceFirst("\\. .*", ".") : note)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -20,9 +20,9 @@ final class CompilerNotes {
     /** Records the notes of the build of {@code current}, which follows {@code previous}. */
     void add(List<String> notes, Generation previous, Declaration current) {
         for (String note : notes) {
-            if (note.startsWith("[LockBytesChange]")) {
+            if (note.matches("(?s)\\[Lock(BytesChange|KeyChange)].*")) {
                 withBytesChange.addAll(fieldsIn(note, current));
-            } else if (note.startsWith("[LockMeaning]")) {
+            } else if (note.matches("(?s)\\[Lock(Meaning|TimeNew|NullAllowed)].*")) {
                 withOtherMeaning.addAll(fieldsIn(note, current));
             } else if (note.startsWith("[LockRenamed]")) {
                 addRename(note, previous);

@@ -180,6 +180,8 @@ final class DeclarationSource {
                             "@KafkaEvent(" + versions.replace("versions = \"1\", ", "") + "adapters = {",
                             "}" + draft + ", byName = " + (identity != Identity.POSITION)
                                     + (identity == Identity.FIELD_NAME_WITHOUT_TYPE_ID ? ", typeId = false" : "")
+                                    // The models expect a struct without TaggedFields to drop unknown fields.
+                                    + ", dropsUnknownFields = true"
                                     // The events of one build have the same name in different packages.
                                     + ", name = \"" + declaration.body().name().simpleName() + "\""
                                     + ")\n"));

@@ -39,7 +39,7 @@ class NotesTest {
                 "events",
                 "Sale",
                 "@KafkaEvent(byName = false) record Sale(String city, common.Customer customer, common.Status status) {}");
-        write("events", "Refund", "@KafkaEvent(byName = true) record Refund(int cents, TaggedFields unknown) {}");
+        write("events", "Refund", "@KafkaEvent(byName = true) record Refund(String month, TaggedFields unknown) {}");
         write("api", "Receipt", "@KafkaEvent(byName = false) record Receipt(common.Status status) {}");
         commit("mvn -q compile");
     }
@@ -53,7 +53,7 @@ class NotesTest {
     void eachCommitOfAChainHasTheNotesOfItsAuthorAndThePullRequestHasAll() throws Exception {
         List<String> all = new ArrayList<>();
         all.addAll(editAndCompare("Sale", "String city", "\n    java.time.DayOfWeek city", "[LockMeaning]"));
-        all.addAll(editAndCompare("Refund", "int cents", "Integer cents", "[LockMeaning]"));
+        all.addAll(editAndCompare("Refund", "String month", "java.time.Month month", "[LockMeaning]"));
         all.addAll(editAndCompare("Refund", ", TaggedFields unknown", "", "[TaggedFieldsRemoved]"));
 
         assertEquals(
