@@ -76,7 +76,12 @@ public final class MessageIndex {
         return MessageAnnotations.isMessage(type) && output.has(type) && !isSourceGone(type.toString());
     }
 
-    /** Returns whether a compiled message with the API key of one of the {@link #others} is its copy, and not its replacement. */
+    /**
+     * Returns whether a compiled message with the API key of one of the {@link #others} is its copy, and not its replacement.
+     * A duplicated file must be an error, but a renamed message must keep its key. This assumes a copy if the other source is
+     * hand-written, older than its class, and not being compiled. The exception is Maven's {@code <excludes>} switching between
+     * the two files: the build then has a source path, and the compiled source is older than that class too.
+     */
     public boolean isCopy(TypeElement message, TypeElement original) {
         String path =
                 ClassName.get(original).topLevelClassName().canonicalName().replace('.', '/');

@@ -12,7 +12,10 @@ import java.util.Set;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 
-/** Decides whether the record of a block in the lock is gone, and so whether another message can take that block. */
+/**
+ * Decides whether the record of a block in the lock is gone, and so whether another message can take that block. An old class in
+ * the output directory causes no error, but frees its block if its source was deleted, or if a renamed message has its API key.
+ */
 final class LockedRecords {
 
     private final Elements elements;

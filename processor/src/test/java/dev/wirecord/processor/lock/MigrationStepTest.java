@@ -28,11 +28,12 @@ class MigrationStepTest extends CopyFixture {
         assertEquals(List.of(), diagnostics(clean().compile(order("OpenEnum<Status>", "NEW"))));
         Path base = Files.copy(lock(), folder.resolve("base.lock"));
         JavaFileObject extended = order("OpenEnum<Status>", "NEW, PAID");
-        assertRejected("[LockNameNew]", clean(), extended);
-
-        List<String> edit = Page.matches(
-                "`(as enum.*?)`", Page.read("guide/11-migration.md").text());
-        Files.writeString(lock(), Files.readString(lock()).replace(edit.get(0), edit.get(1)));
+        List<String> advised = Page.matches("change the field's line to `([^`]+)`", clean().compile(extended));
+        assertEquals(2, advised.size(), advised.toString());
+        for (String line : advised) {
+            String field = line.substring(0, line.indexOf(' '));
+            Files.writeString(lock(), Files.readString(lock()).replaceFirst("(?m)^( +)" + field + " .*", "$1" + line));
+        }
 
         assertEquals(List.of(), diagnostics(clean().compile(extended)));
         assertEquals(List.of(), diagnostics(inCi(base).compile(extended)));

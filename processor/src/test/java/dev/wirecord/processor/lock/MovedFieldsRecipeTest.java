@@ -37,6 +37,25 @@ class MovedFieldsRecipeTest extends CopyFixture {
             }
             """;
 
+    private static final String NEW_MEMBERS = """
+            // Not private, and without setters, which decoding would call.
+            Address address;
+            Long quantity;
+
+            public Address getAddress() {
+                return new Address(street, city);
+            }
+
+            public Long getQuantity() {
+                return quantity != null && quantity.intValue() == qty ? quantity : qty;
+            }
+
+            public void changeQuantity(long to) {
+                quantity = to;
+                qty = (int) to;
+            }
+            """;
+
     /** An event without fields: version 1 and no tags. */
     private static final byte[] EMPTY = {0, 1, 0};
 
@@ -85,11 +104,8 @@ class MovedFieldsRecipeTest extends CopyFixture {
         String move = "o.setStreet(a.street()); o.setCity(a.city());";
         Release old = release(
                 BEAN.formatted(""), move, "o.setQty((int) n);", "new Address(o.getStreet(), o.getCity()), o.getQty()");
-        Release both = release(
-                BEAN.formatted(RECIPE.blocks("java").get(1)),
-                move,
-                "o.changeQuantity(n);",
-                "o.getAddress(), o.getQuantity()");
+        Release both =
+                release(BEAN.formatted(NEW_MEMBERS), move, "o.changeQuantity(n);", "o.getAddress(), o.getQuantity()");
 
         assertEquals(0, wrongReads(old, both, EMPTY, Integer.MAX_VALUE));
         assertEquals(0, wrongReads(both, both, EMPTY, Long.MAX_VALUE));

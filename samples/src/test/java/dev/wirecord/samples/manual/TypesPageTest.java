@@ -112,7 +112,6 @@ class TypesPageTest {
     // end::adapter[]
 
     @SuppressWarnings("wirecord") // This test takes the place of a wire lock.
-    // tag::classes[]
     @KafkaEvent(byName = true)
     static class Customer {
         private final String id;
@@ -134,7 +133,6 @@ class TypesPageTest {
             this.points = points;
         }
     }
-    // end::classes[]
 
     @KafkaEvent(byName = true, name = "Customer")
     record CustomerRecord(String id, int points) {}
@@ -317,13 +315,30 @@ class TypesPageTest {
 
     @Test
     void unsupportedTypesDoNotCompile(@TempDir Path directory) throws IOException {
-        for (List<String> row : page.section("Unsupported types").rows()) {
-            for (String type : Page.code(row.get(0))) {
-                assertEquals(
-                        List.of("ERROR UnsupportedType"),
-                        CompiledMessage.of(directory, type + " field").diagnostics(),
-                        type);
-            }
+        for (String type : List.of(
+                "ArrayList<String>",
+                "HashMap<String, String>",
+                "SequencedSet",
+                "LinkedHashMap",
+                "TreeMap",
+                "List<List<String>>",
+                "List<Map<String, String>>",
+                "List<Optional<String>>",
+                "List<Records>",
+                "int[][]",
+                "Map<BigDecimal, Long>",
+                "Map<ZonedDateTime, Long>",
+                "Set<byte[]>",
+                "List<?>",
+                "Object",
+                "Map<String, Object>",
+                "char",
+                "Locale",
+                "java.sql.Date")) {
+            assertEquals(
+                    List.of("ERROR UnsupportedType"),
+                    CompiledMessage.of(directory, type + " field").diagnostics(),
+                    type);
         }
     }
 
