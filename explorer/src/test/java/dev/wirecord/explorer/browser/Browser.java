@@ -175,6 +175,12 @@ final class Browser {
         new Actions(driver).sendKeys(text).perform();
     }
 
+    /** Inserts a text into a field in one step. That is much quicker than typing if the page reacts to each key. */
+    void paste(String selector, String text) {
+        focus(element(selector));
+        cdp("Input.insertText", Map.of("text", text));
+    }
+
     void focus(WebElement element) {
         driver.executeScript("arguments[0].focus()", element);
     }

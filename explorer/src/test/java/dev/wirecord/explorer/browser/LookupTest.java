@@ -36,7 +36,7 @@ class LookupTest {
 
     private void search(String page, String text) {
         site.open(page);
-        browser.element("#query").sendKeys(text);
+        browser.paste("#query", text);
     }
 
     private static List<String> names() {

@@ -64,7 +64,8 @@ class SearchTest {
     })
     void aVersionOrAKeyOpensItsPage(BothSites site, String page, String text, String expected) {
         site.open(page);
-        browser.element("#query").sendKeys(text, Keys.ENTER);
+        browser.paste("#query", text);
+        browser.press(Keys.ENTER);
 
         browser.await(() -> !browser.address().contains(page));
         assertTrue(browser.address().endsWith("/" + expected), browser.address());
@@ -108,8 +109,7 @@ class SearchTest {
                     "kafka.errors.NotLeaderForPartitionException",
                     "\u00fc")) {
                 browser.open(TestSite.folder(), "search.html");
-                browser.type("/");
-                browser.type(text);
+                browser.paste("#query", text);
                 List<String> byScript = names();
 
                 browser.allowScripts(false);
