@@ -6,11 +6,8 @@ import com.palantir.javapoet.TypeName;
 import dev.wirecord.logical.LogicalType;
 import dev.wirecord.logical.LogicalType.Kind;
 import dev.wirecord.schema.FieldSchema;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
 
 /**
  * A {@code Map} as an array of the synthetic struct {@code {Key, Value}}. Keys are converted here, because the entries are
@@ -18,13 +15,6 @@ import java.util.UUID;
  */
 public record MapConversion(TypeName javaType, ClassName entry, Conversion key, TypeName valueType)
         implements Conversion {
-
-    /** The wire types whose hash collisions need no limit, because a {@code HashMap} keeps them in a search tree. */
-    private static final Set<TypeName> SAFE_KEYS = Set.of(
-            ClassName.get(String.class),
-            ClassName.get(Integer.class),
-            ClassName.get(Long.class),
-            ClassName.get(UUID.class));
 
     @Override
     public TypeName wireType() {
@@ -81,45 +71,18 @@ public record MapConversion(TypeName javaType, ClassName entry, Conversion key, 
 
     @Override
     public CodeBlock fromWire(CodeBlock wire, CodeScope scope) {
-        CodeBlock converted = key.fromWire(CodeBlock.of("value.get(i).key()"), scope);
-        boolean isDirect =
-                key instanceof Plain && SAFE_KEYS.contains(key.javaType().box());
-        CodeBlock body = isDirect ? fillMap() : collectThenFill(converted);
-        return CodeBlock.of(
-                "$N($L)", scope.method(ElementLoops.methodName(key, "MapFromWire"), javaType, wireType(), body), wire);
-    }
-
-    private CodeBlock fillMap() {
-        return CodeBlock.builder()
-                .addStatement(
-                        "$T map =$Wnew $T<>(value.size() + (value.size() + 2) / 3)", javaType, LinkedHashMap.class)
-                .beginControlFlow("for (int i = 0; i < value.size(); i++)")
-                .beginControlFlow("if (map.put(value.get(i).key(), value.get(i).value()) != null)")
-                .addStatement(
-                        "throw $T.failedAt($S + i + $S,$Wnew $T($S))",
-                        CodeScope.CONVERSIONS,
-                        "[",
-                        "].key",
-                        IllegalArgumentException.class,
-                        "duplicate key")
-                .endControlFlow()
-                .endControlFlow()
-                .addStatement("return $T.wrapMap(map)", CodeScope.CONVERSIONS)
-                .build();
-    }
-
-    /** Emits statements that convert all keys first, so that their hash collisions can be limited. */
-    private CodeBlock collectThenFill(CodeBlock converted) {
-        return CodeBlock.builder()
+        CodeBlock body = CodeBlock.builder()
                 .add(ElementLoops.newList(key.javaType(), "keys", "value.size()"))
                 .add(ElementLoops.newList(valueType, "values", "value.size()"))
                 .add(ElementLoops.indexed(
                         "value.size()",
                         ".key",
-                        CodeBlock.of("keys.add($L)", converted),
+                        CodeBlock.of("keys.add($L)", key.fromWire(CodeBlock.of("value.get(i).key()"), scope)),
                         CodeBlock.of("values.add(value.get(i).value())")))
                 .addStatement("return $T.toMap(keys, values)", CodeScope.CONVERSIONS)
                 .build();
+        return CodeBlock.of(
+                "$N($L)", scope.method(ElementLoops.methodName(key, "MapFromWire"), javaType, wireType(), body), wire);
     }
 
     @Override
