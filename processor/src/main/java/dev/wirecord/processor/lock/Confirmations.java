@@ -2,45 +2,78 @@ package dev.wirecord.processor.lock;
 
 import dev.wirecord.processor.conversion.AdapterNames;
 import dev.wirecord.processor.declaration.ConstantSources;
+import dev.wirecord.processor.declaration.MessageAnnotations;
 import dev.wirecord.processor.diagnostic.SourceAnchor;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import javax.lang.model.element.TypeElement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the declarations on which {@code @SuppressWarnings("wirecord")} confirms an edit that the lock would reject. One
- * annotation confirms the edit for all messages.
+ * Finds what confirms an edit that the lock would reject. That is {@code @SuppressWarnings("wirecord")} on the declaration or,
+ * for a Kotlin class or a schema file, in which the processor cannot see that annotation, a comment in the lock. Either confirms
+ * the edit for all messages.
  */
 final class Confirmations {
 
-    /** Accepts no annotation, so that a review lists each edit that its author has confirmed. */
-    static final Confirmations NONE = new Confirmations(null, _ -> false);
+    /** Starts a comment of the lock that confirms an edit. The qualified name of the field follows. */
+    static final String COMMENT = "# confirm ";
+
+    /** Accepts nothing, so that a review lists each edit that its author has confirmed. */
+    static final Confirmations NONE = new Confirmations(null, _ -> false, Set.of());
 
     private final @Nullable ConstantSources sources;
     private final Predicate<SourceAnchor> isInLibrary;
+    private final Set<String> commented;
+    private final Set<String> usedComments = new HashSet<>();
 
-    Confirmations(@Nullable ConstantSources sources, Predicate<SourceAnchor> isInLibrary) {
+    /** Creates the confirmations of one compilation; {@code commented} has the fields that comments of the lock name. */
+    Confirmations(@Nullable ConstantSources sources, Predicate<SourceAnchor> isInLibrary, Set<String> commented) {
         this.sources = sources;
         this.isInLibrary = isInLibrary;
+        this.commented = commented;
     }
 
-    /** Returns whether the declaration itself has the annotation. One on its type is older, and so confirms nothing. */
+    /** Returns whether the declaration itself is confirmed. An annotation on its type is older, and so confirms nothing. */
     boolean isConfirmed(SourceAnchor declaration) {
-        return sources != null && SourceAnchor.isSuppressed(declaration.element());
+        if (canAnnotate(declaration)) {
+            return sources != null && SourceAnchor.isSuppressed(declaration.element());
+        }
+        boolean isCommented = commented.contains(qualifiedName(declaration));
+        if (isCommented) {
+            usedComments.add(qualifiedName(declaration));
+        }
+        return isCommented;
+    }
+
+    /** Returns whether the comment with a field's name has confirmed an edit in this compilation. */
+    boolean hasUsedComment(String field) {
+        return usedComments.contains(field);
     }
 
     /**
      * Returns the declaration that confirms an edit of a field: the field itself or, if that is in a library, the nearest
-     * declaration of this module that contains it. Returns empty for Kotlin and for a schema file, which have no such
-     * annotation that the processor can see.
+     * declaration of this module that contains it.
      */
-    Optional<SourceAnchor> findField(StructSite owner, SourceAnchor field) {
+    SourceAnchor findField(StructSite owner, SourceAnchor field) {
         FieldSite parent = owner.scope().parent();
-        if (parent != null && isInLibrary.test(field)) {
-            return findField(parent.owner(), parent.anchor());
+        if (!canAnnotate(field) || !isInLibrary.test(field)) {
+            return field;
         }
-        SourceAnchor target = isInLibrary.test(field) ? owner.declaration().anchor() : field;
-        return Optional.of(target).filter(each -> !each.isInKotlin() && owner.syntax() == AdviceSyntax.JAVA);
+        return parent == null ? owner.declaration().anchor() : findField(parent.owner(), parent.anchor());
+    }
+
+    private static boolean canAnnotate(SourceAnchor declaration) {
+        return !declaration.isInKotlin()
+                && MessageAnnotations.importedMessage(declaration).isEmpty();
+    }
+
+    private static String qualifiedName(SourceAnchor declaration) {
+        return declaration.element() instanceof TypeElement
+                ? declaration.typeName()
+                : declaration.typeName() + "." + declaration.element().getSimpleName();
     }
 
     /** Returns the position of a field's constant or case by its stored name; empty if it cannot be annotated. */
@@ -52,10 +85,13 @@ final class Confirmations {
         return site.constantsType().flatMap(type -> lookup.find(type.name(), javaName(site, storedName)));
     }
 
-    /** Returns the advice that confirms an edit. The annotation must go afterwards, or it confirms later edits too. */
+    /** Returns the advice that confirms an edit. An annotation must go afterwards, or it confirms later edits too. */
     static String advise(SourceAnchor declaration) {
-        return "write `@SuppressWarnings(\"wirecord\")` on "
-                + declaration.element().getSimpleName() + ", and remove it once wire.lock has the edit";
+        return canAnnotate(declaration)
+                ? "write `@SuppressWarnings(\"wirecord\")` on "
+                        + declaration.element().getSimpleName() + ", and remove it once wire.lock has the edit"
+                : "add the line `" + COMMENT + qualifiedName(declaration)
+                        + "` at the end of wire.lock; the build that records the edit removes it";
     }
 
     /** Undoes {@code @KafkaName}. The value of an optional and the key of a map are converted by the field that holds them. */

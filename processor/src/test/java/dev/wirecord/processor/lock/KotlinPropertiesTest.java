@@ -91,14 +91,24 @@ class KotlinPropertiesTest extends AdviceFixture {
     }
 
     @Test
-    void aPropertyThatGainsNullGetsANoteBecauseItsClassFileCannotConfirmThat() throws IOException {
+    void aCommentInTheLockConfirmsOnceThatAPropertyGainsNull() throws IOException {
         assertEquals(
                 "",
                 process(
                         "",
                         "public final int more; public Order(String id, int more) { this.id = id; this.more = more; }"));
-        String log = process("", property("", "Integer", ""));
-        assertTrue(log.contains("Note: " + MEANING) && !log.contains("error"), log);
+        String boxed = property("", "Integer", "");
+        String error = errors(process("", boxed)).getFirst();
+        assertTrue(error.contains(NULL_ALLOWED), error);
+
+        String later = "# confirm shop.Invoice.total\n";
+        Files.writeString(
+                lock(), Files.readString(lock()) + later + Page.code(error).getLast());
+
+        assertEquals("", process("", boxed));
+        assertFalse(lockText().contains("# confirm shop.Order"), lockText());
+        assertTrue(lockText().endsWith(later), lockText());
+        assertEquals("", process("", boxed));
     }
 
     @Test

@@ -87,9 +87,8 @@ class RetiredFieldsTest extends OrderFixture {
     void newFieldCanReuseTheComponentName(String live, String retired) throws Exception {
         retireTip();
         assertRejected("[MemberNameTaken]", clean(), retiring(DISCOUNT + ", @(tag = 2) long tip", TIP));
-        String[] notes = retired.contains("OldTip")
-                ? new String[] {TAG_DROPPED, "[LockRenamed] Field Tip is now OldTip"}
-                : new String[] {TAG_DROPPED};
+        String[] notes =
+                retired.contains("OldTip") ? new String[] {"[LockRenamed] Field Tip is now OldTip"} : new String[0];
         assertEquals(
                 "Order[discount=50, tip=0]",
                 readStored(
@@ -129,7 +128,7 @@ class RetiredFieldsTest extends OrderFixture {
     @Test
     void retiredFieldKeepsItsCodesWithoutFreezingTheEnum() throws IOException {
         String live = DISCOUNT + ", " + TIP;
-        release(order("0", live + ", @(tag = 2) S s", "enum S { #0 A }"), TAG_DROPPED);
+        release(order("0", live + ", " + CONFIRMED + "@(tag = 2) S s", "enum S { #0 A }"));
         release(
                 order("0", live, "enum S { #0 A, #1 B } @KafkaRetired record Retired(@(tag = 2) S s) {}"),
                 retired("s"));
@@ -159,7 +158,7 @@ class RetiredFieldsTest extends OrderFixture {
     @Test
     void retiringDoesNotHideAChangedJavaType() throws IOException {
         String live = DISCOUNT + ", " + TIP;
-        release(order("0", live + ", @(tag = 2) double rate", ""), TAG_DROPPED);
+        release(order("0", live + ", " + CONFIRMED + "@(tag = 2) double rate", ""));
         release(retiring(live, "@(tag = 2) float rate"), retired("rate"));
         assertRejected("[LockJavaType]", clean(), order("0", live + ", @(tag = 2) float rate", ""));
     }
@@ -173,8 +172,10 @@ class RetiredFieldsTest extends OrderFixture {
                 record Part(%s, TaggedFields rest) {}
                 """;
         release(
-                order("0-1", live + ", @(tag = 2) Part part", "record Part(int a, TaggedFields rest) {}"),
-                TAG_DROPPED,
+                order(
+                        "0-1",
+                        live + ", " + CONFIRMED + "@(tag = 2) Part part",
+                        "record Part(int a, TaggedFields rest) {}"),
                 VERSION_NEW);
         release(order("0-1", live, retired.formatted("int a")), retired("part"));
 

@@ -79,6 +79,21 @@ class SchemaAdviceTest extends OrderFixture {
         assertTrue(error.contains("Restore it. The locked versions still need tip."), error);
     }
 
+    @Test
+    void aNewNullableStructIsNullInOldValuesUnlessACommentInTheLockConfirmsItsDefault() throws IOException {
+        String fields = QTY + ", {'name': 'Line', 'type': 'Line', 'versions': '0+', 'tag': 0, 'taggedVersions': '0+',"
+                + " 'nullableVersions': '0+', %s 'fields': [" + QTY + "]}";
+        String error = error(QTY, fields.formatted(""));
+        String released = Files.readString(lock());
+        assertTrue(error.contains("[LockDefaultZero]") && error.contains("'default': 'null'"), error);
+
+        assertReads("Order[qty=3, line=null", "0", fields.formatted("'default': 'null',"));
+
+        Files.writeString(lock(), released + Page.code(error).getLast() + "\r\n");
+        assertReads("Order[qty=3, line=Line[qty=0", "0", fields.formatted(""));
+        assertFalse(lockText().contains("# confirm"), lockText());
+    }
+
     /** Returns the error of an edit, which must name the schema file and have no Java in it. */
     private String error(String released, String edited) throws IOException {
         assertEquals("", compile(clean("-proc:only"), "0", released));

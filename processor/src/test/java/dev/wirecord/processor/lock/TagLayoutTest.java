@@ -52,7 +52,7 @@ class TagLayoutTest extends OrderFixture {
     @Test
     void anyLayoutIsAcceptedIfNoReleaseKeptUnknownTags() throws IOException {
         release(order("0-1", "int id", TYPES));
-        release(order("0-1", "int id, @(tag = 0) Money tip, TaggedFields rest", TYPES), TAG_DROPPED);
+        release(order("0-1", "int id, " + CONFIRMED + "@(tag = 0) Money tip, TaggedFields rest", TYPES));
     }
 
     @Test
@@ -100,11 +100,10 @@ class TagLayoutTest extends OrderFixture {
         release(
                 order(
                         "0-1",
-                        "@(tag = 0) Part part, @(tag = 1, absent = \"NaN\") OptionalDouble rate",
+                        "@(tag = 0) Part part, " + CONFIRMED + "@(tag = 1, absent = \"NaN\") OptionalDouble rate",
                         "record Part(int a, @(versions = \"1+\", defaultValue = \"NaN\") double b) {}"),
                 "[LockBytesChange] rate has NaN in its default",
                 "[LockBytesChange] b has NaN in its default",
-                TAG_DROPPED,
                 VERSION_NEW);
     }
 

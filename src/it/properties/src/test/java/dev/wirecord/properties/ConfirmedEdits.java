@@ -14,7 +14,7 @@ final class ConfirmedEdits {
     private final Map<Declaration, List<String>> errors = new HashMap<>();
 
     static boolean isConfirmable(String error) {
-        return error.matches("(?s)\\[Lock(NullAllowed|TimeNew|DefaultZero|KeyChange|TagEncoding)].*");
+        return error.matches("(?s)\\[Lock(TagDropped|NullAllowed|TimeNew|DefaultZero|KeyChange|TagEncoding)].*");
     }
 
     /** Confirms the errors of a declaration, and returns false if one cannot be confirmed, or already was. */
