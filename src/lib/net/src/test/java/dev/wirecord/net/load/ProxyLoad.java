@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /**
  * Runs the same clients against a broker, and against it behind proxies, in turn. For each side it prints the median rate, the
- * median and quartiles of its ratio to the baseline in the same round, and the proxy's CPU time.
+ * median and quartiles of its ratio to the baseline in the same round, and the proxy's CPU time without the JIT's threads.
  *
  * <p>The arguments are the commands of other proxies, separated by {@code --}. In a command, {@code %1$d} is the proxy's port
  * and {@code %2$d} the broker's. It may start with {@code --name=NAME}, and with {@code --adds-prefix} if the proxy adds the

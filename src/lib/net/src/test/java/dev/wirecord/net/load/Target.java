@@ -1,9 +1,14 @@
 package dev.wirecord.net.load;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +27,18 @@ record Target(
     /** Starts a proxy, in whose command {@code %1$d} is its port and {@code %2$d} the broker's, and waits until it listens. */
     static Target start(String name, List<String> command, int port, int broker, String prefix)
             throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command.stream()
+        ProcessBuilder builder = new ProcessBuilder(command.stream()
                         .map(word -> word.replace("%1$d", "" + port).replace("%2$d", "" + broker))
                         .toList())
                 .redirectErrorStream(true)
-                .redirectOutput(new File("target", name.replace(' ', '-') + ".log"))
-                .start();
+                .redirectOutput(new File("target", name.replace(' ', '-') + ".log"));
+        // The CPU time of a compiler thread that has ended could not be subtracted.
+        builder.environment()
+                .merge(
+                        "JAVA_TOOL_OPTIONS",
+                        "-XX:-UseDynamicNumberOfCompilerThreads",
+                        (own, added) -> own + " " + added);
+        Process process = builder.start();
         long deadline = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
         while (true) {
             try {
@@ -43,11 +54,33 @@ record Target(
         }
     }
 
-    /** Returns the CPU time that the proxy has used so far. */
-    double cpuSeconds() {
-        return process == null
-                ? 0
-                : process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
+    /** Returns the CPU time that the proxy has used so far, without that of the JIT, which runs for minutes. Requires Linux. */
+    double cpuSeconds() throws IOException {
+        if (process == null) {
+            return 0;
+        }
+        long nanos = process.info().totalCpuDuration().orElseThrow().toNanos();
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + process.pid() + "/task"))) {
+            for (Path thread : threads) {
+                nanos -= compilerNanos(thread);
+            }
+        }
+        return nanos / 1e9;
+    }
+
+    private static long compilerNanos(Path thread) throws IOException {
+        try {
+            return Files.readString(thread.resolve("comm"), ISO_8859_1).matches("(?s)C[12] Compiler.*")
+                    ? Long.parseLong(
+                            Files.readString(thread.resolve("schedstat")).split(" ", -1)[0])
+                    : 0;
+        } catch (IOException e) {
+            // A thread of a connection can end at any time.
+            if (Files.exists(thread)) {
+                throw e;
+            }
+            return 0;
+        }
     }
 
     @Override
