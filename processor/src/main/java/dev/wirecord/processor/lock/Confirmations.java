@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import javax.lang.model.element.TypeElement;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,9 +40,9 @@ final class Confirmations {
         if (canAnnotate(declaration)) {
             return sources != null && SourceAnchor.isSuppressed(declaration.element());
         }
-        boolean isCommented = commented.contains(qualifiedName(declaration));
+        boolean isCommented = commented.contains(declaration.qualifiedName());
         if (isCommented) {
-            usedComments.add(qualifiedName(declaration));
+            usedComments.add(declaration.qualifiedName());
         }
         return isCommented;
     }
@@ -70,12 +69,6 @@ final class Confirmations {
                 && MessageAnnotations.importedMessage(declaration).isEmpty();
     }
 
-    private static String qualifiedName(SourceAnchor declaration) {
-        return declaration.element() instanceof TypeElement
-                ? declaration.typeName()
-                : declaration.typeName() + "." + declaration.element().getSimpleName();
-    }
-
     /** Returns the position of a field's constant or case by its stored name; empty if it cannot be annotated. */
     Optional<SourceAnchor> findConstant(FieldSite site, String storedName) {
         ConstantSources lookup = sources;
@@ -90,7 +83,7 @@ final class Confirmations {
         return canAnnotate(declaration)
                 ? "write `@SuppressWarnings(\"wirecord\")` on "
                         + declaration.element().getSimpleName() + ", and remove it once wire.lock has the edit"
-                : "add the line `" + COMMENT + qualifiedName(declaration)
+                : "add the line `" + COMMENT + declaration.qualifiedName()
                         + "` at the end of wire.lock; the build that records the edit removes it";
     }
 

@@ -210,6 +210,7 @@ class SerializationTest {
                 "SerializedTaggedFields",
                 "TaggedFieldArray",
                 "TaggedField",
+                "SortedEntries",
                 "CodecEntries");
         Set<String> missing = new TreeSet<>();
         Path root = Repository.path("runtime/src/main/java");
