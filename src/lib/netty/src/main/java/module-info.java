@@ -1,5 +1,6 @@
 /** Netty handlers for Kafka's protocol. */
 module dev.wirecord.netty {
+    requires io.netty.resolver;
     requires static io.netty.tcnative.classes.openssl;
     requires static org.jspecify;
     requires transitive dev.wirecord.net;

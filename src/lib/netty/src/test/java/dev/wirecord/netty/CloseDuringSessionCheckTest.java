@@ -8,11 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.wirecord.net.filter.FilterChain;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.AttributeKey;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,7 +24,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -65,18 +71,91 @@ class CloseDuringSessionCheckTest extends SocketFixture {
         }
     }
 
-    /** An event loop that shuts down closes its channels in any order, and so can close the broker's first. */
+    /** The event loop chooses the order of its channels, so there are enough gateways to make both orders likely. */
     @Test
-    void aShutdownThatClosesTheClientFirstForwardsAcksZero() throws Exception {
+    void aShutdownForwardsEachRequestWithAcksZeroOnce() throws Exception {
+        Map<Gateway, Socket> brokers = new LinkedHashMap<>();
+        try {
+            for (int i = 0; i < 12; i++) {
+                Gateway gateway = new Gateway();
+                gateway.send(ACKS_ZERO, heartbeat(2, "g"), ACKS_ZERO);
+                brokers.put(gateway, gateway.accept());
+                readFrame(brokers.get(gateway));
+            }
+
+            assertTrue(threads.shutdownGracefully(0, TIMEOUT_SECONDS, SECONDS).await(TIMEOUT_SECONDS, SECONDS));
+
+            for (var entry : brokers.entrySet()) {
+                Gateway gateway = entry.getKey();
+                List<Integer> apiKeys = remainingApiKeys(entry.getValue());
+                assertEquals(
+                        List.of(PRODUCE, PRODUCE), apiKeys.isEmpty() ? gateway.apiKeysOfNextConnection() : apiKeys);
+                assertEquals(List.of(PRODUCE, PRODUCE), gateway.filtered);
+            }
+        } finally {
+            for (var entry : brokers.entrySet()) {
+                entry.getKey().close();
+                entry.getValue().close();
+            }
+        }
+    }
+
+    @Test
+    void aShutdownThatClosesTheBrokerFirstReconnectsWithTheSameSettings() throws Exception {
+        AttributeKey<String> tenant = AttributeKey.valueOf(getClass(), "tenant");
+        List<Channel> connections = new CopyOnWriteArrayList<>();
+        Bootstrap settings = new Bootstrap()
+                .channel(NioSocketChannel.class)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 54_321)
+                .attr(tenant, "shop")
+                .handler(initializer(broker -> {
+                    connections.add(broker);
+                    broker.pipeline().addLast(TestTls.handler(true));
+                }));
+        try (Gateway gateway = new Gateway(settings)) {
+            gateway.send(ACKS_ZERO, ACKS_ZERO);
+            try (Socket first = tlsServer(gateway.accept())) {
+                readFrame(first);
+
+                shutDownInOrder(connections.getFirst(), gateway.channel());
+
+                try (Socket second = tlsServer(gateway.accept())) {
+                    assertEquals(List.of(PRODUCE, PRODUCE), remainingApiKeys(second));
+                }
+            }
+        }
+        assertEquals(2, connections.size());
+        Channel second = connections.getLast();
+        assertEquals(54_321, second.config().getConnectTimeoutMillis());
+        assertEquals("shop", second.attr(tenant).get());
+        assertTrue(second.eventLoop().terminationFuture().await(TIMEOUT_SECONDS, SECONDS));
+    }
+
+    @Test
+    void aShutdownLeavesNoThreadIfTheBrokerRefusesTheNewConnection() throws Exception {
+        List<Channel> connections = new CopyOnWriteArrayList<>();
+        try (Gateway gateway = new Gateway(new Bootstrap().handler(initializer(connections::add)))) {
+            gateway.send(ACKS_ZERO, ACKS_ZERO);
+            try (Socket first = gateway.accept()) {
+                readFrame(first);
+                gateway.brokerPort.close();
+
+                shutDownInOrder(connections.getFirst(), gateway.channel());
+
+                await("the new connection", () -> connections.size() == 2);
+                assertTrue(connections.getLast().eventLoop().terminationFuture().await(TIMEOUT_SECONDS, SECONDS));
+            }
+        }
+    }
+
+    @Test
+    void aShutdownThatClosesTheClientFirstKeepsTheConnection() throws Exception {
         try (Gateway gateway = new Gateway()) {
             gateway.send(ACKS_ZERO, ACKS_ZERO);
             try (Socket broker = gateway.accept()) {
                 readFrame(broker);
 
-                threads.execute(() -> {
-                    var _ = threads.shutdownGracefully(0, TIMEOUT_SECONDS, SECONDS);
-                    gateway.closeFromAnEarlierHandler();
-                });
+                shutDownInOrder(gateway.channel());
 
                 assertEquals(List.of(PRODUCE, PRODUCE), remainingApiKeys(broker));
             }
@@ -131,6 +210,20 @@ class CloseDuringSessionCheckTest extends SocketFixture {
         }
     }
 
+    /** Shuts down the event loop, and first closes these channels as it would: without their pipelines, and in one task. */
+    private void shutDownInOrder(Channel... channels) {
+        threads.execute(() -> {
+            var _ = threads.shutdownGracefully(0, TIMEOUT_SECONDS, SECONDS);
+            for (Channel channel : channels) {
+                channel.unsafe().close(channel.voidPromise());
+            }
+        });
+    }
+
+    private static Socket tlsServer(Socket accepted) throws IOException {
+        return TestTls.CONTEXT.getSocketFactory().createSocket(accepted, null, true);
+    }
+
     private static byte[] offerWithoutSasl(ByteBuffer request) {
         ApiVersionsResponseData offer = new ApiVersionsResponseData();
         offer.apiKeys().add(new ApiVersionsResponseData.ApiVersion().setApiKey((short) PRODUCE));
@@ -163,6 +256,10 @@ class CloseDuringSessionCheckTest extends SocketFixture {
         private final Semaphore bytesRead = new Semaphore(0);
 
         Gateway() throws IOException {
+            this(new Bootstrap());
+        }
+
+        Gateway(Bootstrap settings) throws IOException {
             brokerPort.setSoTimeout(TIMEOUT_SECONDS * 1000);
             FilterChain chain = FilterChain.of((request, context, next) -> {
                 filtered.add(request.apiKey());
@@ -181,7 +278,7 @@ class CloseDuringSessionCheckTest extends SocketFixture {
                                 },
                                 new KafkaFrameDecoder(),
                                 KafkaFilterHandler.builder(chain).build(),
-                                new KafkaRelay(brokerPort.getLocalSocketAddress()));
+                                new KafkaRelay(settings.remoteAddress(brokerPort.getLocalSocketAddress())));
                 channel.complete(accepted);
             }));
         }
@@ -212,6 +309,12 @@ class CloseDuringSessionCheckTest extends SocketFixture {
         List<Integer> apiKeysAfterTheCheck() throws IOException {
             try (Socket broker = accept()) {
                 readFrame(broker);
+                return remainingApiKeys(broker);
+            }
+        }
+
+        List<Integer> apiKeysOfNextConnection() throws IOException {
+            try (Socket broker = accept()) {
                 return remainingApiKeys(broker);
             }
         }
