@@ -2,6 +2,7 @@ package dev.wirecord.netty;
 
 import static dev.wirecord.conversation.ApiKeys.PRODUCE;
 import static dev.wirecord.netty.KafkaFrames.heartbeat;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,6 +17,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -120,6 +122,8 @@ class CloseDuringSessionCheckTest extends SocketFixture {
                 shutDownInOrder(connections.getFirst(), gateway.channel());
 
                 try (Socket second = tlsServer(gateway.accept())) {
+                    // The TLS handshake starts only with the first read, so the requests are still in the relay.
+                    assertFalse(threads.terminationFuture().await(100, MILLISECONDS));
                     assertEquals(List.of(PRODUCE, PRODUCE), remainingApiKeys(second));
                 }
             }
@@ -131,18 +135,29 @@ class CloseDuringSessionCheckTest extends SocketFixture {
         assertTrue(second.eventLoop().terminationFuture().await(TIMEOUT_SECONDS, SECONDS));
     }
 
-    @Test
-    void aShutdownLeavesNoThreadIfTheBrokerRefusesTheNewConnection() throws Exception {
+    /** The broker either refuses the connection, or never responds to its TLS handshake. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aShutdownEndsIfTheNewConnectionFails(boolean isRefused) throws Exception {
         List<Channel> connections = new CopyOnWriteArrayList<>();
-        try (Gateway gateway = new Gateway(new Bootstrap().handler(initializer(connections::add)))) {
+        Bootstrap settings = new Bootstrap().handler(initializer(broker -> {
+            connections.add(broker);
+            SslHandler tls = TestTls.handler(true);
+            tls.setHandshakeTimeoutMillis(0);
+            broker.pipeline().addLast(tls);
+        }));
+        try (Gateway gateway = new Gateway(settings)) {
             gateway.send(ACKS_ZERO, ACKS_ZERO);
-            try (Socket first = gateway.accept()) {
+            try (Socket first = tlsServer(gateway.accept())) {
                 readFrame(first);
-                gateway.brokerPort.close();
+                if (isRefused) {
+                    gateway.brokerPort.close();
+                }
 
                 shutDownInOrder(connections.getFirst(), gateway.channel());
 
-                await("the new connection", () -> connections.size() == 2);
+                assertTrue(threads.terminationFuture().await(TIMEOUT_SECONDS, SECONDS));
+                assertEquals(2, connections.size());
                 assertTrue(connections.getLast().eventLoop().terminationFuture().await(TIMEOUT_SECONDS, SECONDS));
             }
         }

@@ -12,30 +12,38 @@ import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs one connection to a broker on an event loop of its own, because a loop that is shutting down closes every new channel.
- * The thread is not a daemon, so that the JVM waits for the last writes. It ends with the connection, or at the close timeout.
- */
-final class DedicatedEventLoop {
+/** A connection to a broker with an event loop of its own, because a loop that is shutting down closes every new channel. */
+final class ShutdownConnection {
 
-    private DedicatedEventLoop() {}
+    /** Bounds the delay that an unreachable broker adds to the shutdown. The limits of several connections overlap. */
+    private static final int TIMEOUT_SECONDS = 5;
+
+    private final long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+
+    @SuppressWarnings("deprecation") // Netty 4.1 lacks its replacement.
+    private final EventLoopGroup loop = new io.netty.channel.nio.NioEventLoopGroup(
+            1, new DefaultThreadFactory("wirecord-relay-shutdown", /* daemon= */ true));
+
+    private final ChannelFuture future;
 
     /** Connects with the config's settings, but always with NIO, which is the only transport that every program has. */
-    static ChannelFuture connect(BootstrapConfig config, ChannelHandler handler) {
-        @SuppressWarnings("deprecation") // Netty 4.1 lacks its replacement.
-        EventLoopGroup loop =
-                new io.netty.channel.nio.NioEventLoopGroup(1, new DefaultThreadFactory("wirecord-relay-shutdown"));
-        Runnable stop = () -> {
-            var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
-        };
-        var _ = loop.schedule(stop, FilterSession.CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        ChannelFuture connection = copyWithoutTransport(config)
+    ShutdownConnection(BootstrapConfig config, ChannelHandler handler) {
+        future = copyWithoutTransport(config)
                 .group(loop)
                 .channel(NioSocketChannel.class)
                 .handler(handler)
                 .connect();
-        connection.channel().closeFuture().addListener(closed -> stop.run());
-        return connection;
+    }
+
+    ChannelFuture future() {
+        return future;
+    }
+
+    /** Blocks until the channel has closed or the timeout has expired, and then shuts down the event loop. */
+    void awaitClose() {
+        long remaining = deadlineNanos - System.nanoTime();
+        var _ = future.channel().closeFuture().awaitUninterruptibly(remaining, TimeUnit.NANOSECONDS);
+        var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
     }
 
     /** Copies each setting, because the channel type of a cloned bootstrap cannot be changed. */
