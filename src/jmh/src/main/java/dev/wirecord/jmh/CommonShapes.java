@@ -21,8 +21,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-// A fixed heap, because page faults in a growing one can distort a round.
-@Fork(jvmArgsPrepend = {TopicValues.FORY_JVM_OPTION, "-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch"})
+@Fork(jvmArgsPrepend = TopicValues.FORY_JVM_OPTION)
 public class CommonShapes {
 
     @Param

@@ -26,6 +26,9 @@ public final class Report {
     private static final int WARMUP_TURNS = 25;
     private static final int MEASURED_TURNS = 20;
 
+    /** Page faults in a growing heap can slow down one side of a round by more than ten times. */
+    private static final List<String> FIXED_HEAP = List.of("-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch");
+
     private Report() {}
 
     public static void main(String[] args) throws IOException, CommandLineOptionException {
@@ -48,6 +51,7 @@ public final class Report {
         return new OptionsBuilder()
                 .parent(arguments)
                 .forks(1)
+                .jvmArgs(arguments.getJvmArgs().orElse(FIXED_HEAP).toArray(String[]::new))
                 .warmupIterations(arguments.getWarmupIterations().orElse(WARMUP_TURNS))
                 .warmupTime(arguments.getWarmupTime().orElse(WARMUP_TURN))
                 .measurementIterations(arguments.getMeasurementIterations().orElse(MEASURED_TURNS))
