@@ -57,7 +57,7 @@ class DraftVersionTest extends LockFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             PayRequest  | REQUEST, apiKey = 7  | 0-1 | exclude its version on every server with `KafkaServerBuilder.versions`
-            PayResponse | RESPONSE, apiKey = 7 | 0-1 | negotiate a draft like any other version
+            PayResponse | RESPONSE, apiKey = 7 | 0-1 | negotiate a draft use it for all calls
             PayRequest  | REQUEST, apiKey = 7  | 1   | upgrade clients and servers together
             Payment     | DATA                 | 0-1 | discard the values that were stored in it
             """)
