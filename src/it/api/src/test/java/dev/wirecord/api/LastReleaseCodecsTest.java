@@ -26,7 +26,8 @@ class LastReleaseCodecsTest {
                     new ReleasedInheritanceTest(),
                     new ReleasedNamesTest(),
                     new ReleasedTypeIdsTest(),
-                    new ReleasedTextTypesTest())) {
+                    new ReleasedTextTypesTest(),
+                    new ReleasedMapsTest())) {
                 fixture.assertCodecsMatchFiles(loader);
             }
         }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks the first release with JDK text types and cancellation. {@code released/README.md} describes its files. */
 class ReleasedTextTypesTest extends ReleasedValuesContract {
 
-    static final Path ROOT = Compilation.RELEASED.resolve("texts");
+    private static final Path ROOT = Compilation.RELEASED.resolve("texts");
     private static final StoredValue FARE = new StoredValue(ROOT, "fare", "FareRequest", 0);
     private static final StoredValue PRICED = new StoredValue(ROOT, "priced", "FareResponse", 0);
     private static final StoredValue HOLD = new StoredValue(ROOT, "hold", "HoldRequest", 0);
