@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.support.MavenScripts.Result;
 import dev.wirecord.support.Page;
 import dev.wirecord.support.Repository;
 import dev.wirecord.support.Shell;

@@ -3,6 +3,7 @@ package dev.wirecord.guide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.wirecord.support.MavenScripts.Result;
 import dev.wirecord.support.Repository;
 import dev.wirecord.support.Shell;
 import java.io.IOException;
