@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker stores what we build and kafka-clients read it, and the other way round. */
-@Tag("broker")
+@Tag("slow")
 class RecordsThroughBrokerTest {
 
     private static final long TIME = 1_700_000_000_000L;

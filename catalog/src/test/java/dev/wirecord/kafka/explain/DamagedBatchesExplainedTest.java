@@ -25,7 +25,6 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -78,7 +77,6 @@ class DamagedBatchesExplainedTest {
     /** As a broken disk does it: the checksum shows it. */
     @ParameterizedTest
     @MethodSource("dev.wirecord.kafka.explain.BatchesExplainedTest#formats")
-    @Tag("slow")
     void everyFlipShows(int magic, CompressionType compression) {
         byte[] bytes = sample(magic, compression);
         for (int i = 0; i < bytes.length; i++) {
@@ -93,7 +91,6 @@ class DamagedBatchesExplainedTest {
     /** As a broken producer does it: the checksum is right, and what is wrong must be found otherwise. */
     @ParameterizedTest
     @MethodSource("dev.wirecord.kafka.explain.BatchesExplainedTest#formats")
-    @Tag("slow")
     void everyFlipUnderARightChecksum(int magic, CompressionType compression) {
         byte[] bytes = sample(magic, compression);
         int refused = 0;
@@ -141,7 +138,6 @@ class DamagedBatchesExplainedTest {
 
     /** Everything around the records can be wrong as well. */
     @Test
-    @Tag("slow")
     void nothingIsThrownWhateverHappensToTheMessage() {
         byte[] records = sample(2, CompressionType.ZSTD);
         byte[] body = KafkaRecords.fetched(registry, "__consumer_offsets", ByteBuffer.wrap(records));

@@ -16,7 +16,7 @@ import org.openqa.selenium.Keys;
 
 /** Pages are legible, in both themes and on a phone, and ask nobody for anything. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class AppearanceTest {
 
     private static final List<String> PAGES = List.of(

@@ -37,7 +37,7 @@ final class Browser {
 
     /** The browser, as a person opens it: a wide window, light, with scripts. */
     static synchronized Browser shared() {
-        TagGuard.require("browser");
+        TagGuard.requireSlow("a browser");
         if (shared == null) {
             shared = open();
             shared.resize(WIDTH, HEIGHT);

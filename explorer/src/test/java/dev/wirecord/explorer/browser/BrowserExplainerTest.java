@@ -51,7 +51,7 @@ import org.openqa.selenium.Keys;
 
 /** The explainer in Chromium, on a page that is opened as a file, against the one that runs here. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class BrowserExplainerTest {
 
     /** The code that a page loads, compressed as servers send it. The schemas grow with Kafka, and are not counted. */

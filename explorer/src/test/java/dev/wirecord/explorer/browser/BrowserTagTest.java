@@ -11,6 +11,6 @@ class BrowserTagTest {
     void aTestWithoutTheTagGetsNoBrowser() {
         String message = assertThrows(AssertionError.class, Browser::shared).getMessage();
 
-        assertTrue(message.contains("@Tag(\"browser\")"), message);
+        assertTrue(message.contains("@Tag(\"slow\")"), message);
     }
 }

@@ -12,7 +12,7 @@ import org.openqa.selenium.Keys;
 
 /** What changed between two versions. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class ComparisonTest {
 
     private static final Browser browser = Browser.shared();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests decoded records on the timeline page, with a version-prefixed message that kafka-clients can write. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class DecodedRecordsTest {
 
     @TempDir

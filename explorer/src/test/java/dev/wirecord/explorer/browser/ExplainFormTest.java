@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The choices, the advice and the address of the page "Explain bytes". */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 @ParameterizedClass
 @EnumSource(BothSites.class)
 class ExplainFormTest {

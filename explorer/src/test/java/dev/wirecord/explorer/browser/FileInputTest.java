@@ -18,7 +18,7 @@ import org.openqa.selenium.Keys;
 
 /** What "Explain bytes" does with dropped files and long uploads. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class FileInputTest {
 
     private static final String API_VERSIONS = "0000000e 0012 0000 00000007 0004 74657374";

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The findings on the page of a producer whose record is rejected. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class FindingsPageTest {
 
     private static final Browser browser = Browser.shared();

@@ -15,7 +15,7 @@ import org.openqa.selenium.Keys;
 
 /** The list of all APIs, and finding one in it. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class IndexTest {
 
     private static final Browser browser = Browser.shared();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Compares the script with the JVM for a message with all Java types. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class JavaValuesTest {
 
     private final Browser browser = Browser.shared();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Measures the protocol pages on a phone, a tablet and two laptops. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class LayoutTest {
 
     /** Descending, so that a page is measured wide before a phone's width adds break points to its names. */

@@ -19,7 +19,7 @@ import org.openqa.selenium.Keys;
 
 /** Looking up errors, APIs, fields and versions. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 @ParameterizedClass
 @EnumSource(BothSites.class)
 class LookupTest {

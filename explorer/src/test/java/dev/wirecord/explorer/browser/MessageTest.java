@@ -24,7 +24,7 @@ import org.openqa.selenium.WebElement;
 
 /** The page of one version, whose bytes, rows and lines show each other. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class MessageTest {
 
     private static final Browser browser = Browser.shared();

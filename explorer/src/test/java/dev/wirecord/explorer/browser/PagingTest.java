@@ -33,7 +33,7 @@ import org.openqa.selenium.WebElement;
 
 /** Every kind of page shows values as they are, and can open the records and values that its overview abridges. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 @ParameterizedClass
 @EnumSource(PagingTest.Kind.class)
 class PagingTest {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the page of what {@code wirecord proxy} has recorded between a producer of kafka-clients and a broker. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class ProxyRecordingTest {
 
     private static final String VALUE = "{\n  \"apples\":   2\n}";

@@ -17,7 +17,7 @@ import org.openqa.selenium.Keys;
 
 /** Finding fields, errors and proposals, in a folder and on a server. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class SearchTest {
 
     private static final Browser browser = Browser.shared();

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rows of a timeline without a response, with a long error name, or with only the beginning of a frame. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class TimelineRowsTest {
 
     private static final int TRANSACTIONAL_ID_AUTHORIZATION_FAILED = 53;

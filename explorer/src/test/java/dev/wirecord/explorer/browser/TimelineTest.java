@@ -27,7 +27,7 @@ import org.openqa.selenium.Keys;
 
 /** The pages of what a producer of kafka-clients and a broker say when the first attempt fails, opened as files. */
 @ExtendWith(InstalledBrowser.class)
-@Tag("browser")
+@Tag("slow")
 class TimelineTest {
 
     private static final String ROWS = ".row";

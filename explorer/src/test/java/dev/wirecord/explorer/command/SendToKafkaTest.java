@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a real broker says. */
-@Tag("broker")
+@Tag("slow")
 class SendToKafkaTest {
 
     private static KafkaBroker broker;

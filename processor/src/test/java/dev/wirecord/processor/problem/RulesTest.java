@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Kafka's rules for schemas, one by one. Schemas that break a rule are refused with the problem and at the field that the
  * case names, and with no other; those that come near it compile to codecs that work.
  */
-@Tag("slow")
-@Tag("core")
 class RulesTest {
 
     /** Versions, flexible versions, tags, null, defaults, structs, keys, zero copy, entity types, messages, JSON. */

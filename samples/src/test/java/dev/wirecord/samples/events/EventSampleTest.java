@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class EventSampleTest {
 
     @Test
-    @Tag("broker")
+    @Tag("slow")
     void theEventReturnsEqualFromATopic() throws Exception {
         var event = new ParcelShipped(7L, null, 2, Instant.ofEpochSecond(1, 5));
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A tenant's share group rejects a masked record, and a real broker writes the dead letter. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("broker")
+@Tag("slow")
 class DeadLetterQueueTest {
 
     // The first config is the one that the sample's README advises.

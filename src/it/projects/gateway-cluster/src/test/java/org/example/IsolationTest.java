@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tenant "a" has a topic, a group and an open transaction named "private". Tenant "b" can neither see nor change them. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("broker")
+@Tag("slow")
 class IsolationTest {
 
     private static final List<AlterConfigOp> COMPACT =

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two tenants run unmodified clients under the same names, through the gateway's filters. */
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("broker")
+@Tag("slow")
 class TenantsTest {
 
     @ParameterizedTest

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the manual's configs in a real worker, with a sink that feeds a source. */
-@Tag("broker")
+@Tag("slow")
 class WorkerTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

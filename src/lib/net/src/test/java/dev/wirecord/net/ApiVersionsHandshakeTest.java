@@ -87,7 +87,7 @@ class ApiVersionsHandshakeTest {
     }
 
     @Test
-    @Tag("broker")
+    @Tag("slow")
     void aRealBrokerAcceptsAnApplicationWithBuildMetadata() {
         String broker = SharedBroker.get().bootstrapServers();
 

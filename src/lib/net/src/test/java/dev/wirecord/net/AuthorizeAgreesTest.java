@@ -66,7 +66,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients see the same whether {@link Filter#authorize} denies a topic or group, or an ACL of a real broker does. */
-@Tag("broker")
+@Tag("slow")
 class AuthorizeAgreesTest {
     private static final String OPEN = "open";
     private static final String BY_ACL = "acl";

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's clients of 4.4, 3.9 and 2.3 see with the mock what they see with a broker. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("broker")
+@Tag("slow")
 class ClientsWithMockTest {
 
     private static KafkaBroker broker;

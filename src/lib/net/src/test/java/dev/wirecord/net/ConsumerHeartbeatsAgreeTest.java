@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The mock answers heartbeats of consumer groups as a broker of Kafka 4.4.0 does, right or wrong. */
-@Tag("broker")
+@Tag("slow")
 class ConsumerHeartbeatsAgreeTest {
 
     @RegisterExtension

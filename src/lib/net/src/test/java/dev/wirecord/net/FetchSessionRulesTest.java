@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rule for one topic reaches consumers whose fetch sessions began before it, on the mock and in front of a real broker. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("broker")
+@Tag("slow")
 class FetchSessionRulesTest {
     private static final Duration POLL = Duration.ofMillis(20);
     private static final StringDeserializer TEXT = new StringDeserializer();

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Administrators of groups see the same with the mock as with a broker of Kafka 4.4.0. */
-@Tag("broker")
+@Tag("slow")
 class GroupAdminAgreesTest {
 
     @RegisterExtension

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The mock answers requests about groups as a broker of Kafka 4.4.0 does, right or wrong, in all versions. */
-@Tag("broker")
+@Tag("slow")
 class GroupRequestsAgreeTest {
 
     @RegisterExtension

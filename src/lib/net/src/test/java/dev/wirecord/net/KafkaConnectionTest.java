@@ -73,7 +73,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls to a real broker, with TLS and logins. */
-@Tag("broker")
+@Tag("slow")
 class KafkaConnectionTest {
 
     private static final MetadataRequest ALL =

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Kafka's own clients and a real broker, with the proxy between them. */
-@Tag("broker")
+@Tag("slow")
 class KafkaProxyTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's admin client gets the same results and errors from the mock as from a broker of Kafka 4.4.0. */
-@Tag("broker")
+@Tag("slow")
 class MockAdminAgreesTest {
 
     @RegisterExtension

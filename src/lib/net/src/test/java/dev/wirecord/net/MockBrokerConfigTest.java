@@ -87,7 +87,7 @@ class MockBrokerConfigTest {
     }
 
     @Test
-    @Tag("broker")
+    @Tag("slow")
     void staticConfigsAreDescribedAndBoundGroupConfigsAsInKafka() throws Exception {
         try (MockBroker kafka = builder(SHARED).start()) {
             assertIterableEquals(observe(SharedBroker.get().bootstrapServers()), observe(kafka.address()));
@@ -296,7 +296,7 @@ class MockBrokerConfigTest {
     }
 
     @Test
-    @Tag("broker")
+    @Tag("slow")
     void delayedAutoCreationRespondsAsKafkaDoes() throws Exception {
         try (MockBroker kafka = MockBroker.builder().delayAutoCreation(true).start();
                 KafkaConnection mock = KafkaConnection.open(kafka.address());

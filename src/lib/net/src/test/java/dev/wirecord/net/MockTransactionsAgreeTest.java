@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Transactions look the same with the mock as with a broker of Kafka 4.4.0. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("broker")
+@Tag("slow")
 class MockTransactionsAgreeTest {
 
     @RegisterExtension

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that commit offsets in transactions see the same with the mock as with a broker of Kafka 4.4.0. */
-@Tag("broker")
+@Tag("slow")
 class OffsetTransactionsAgreeTest {
 
     /** For an id with which another test has committed offsets, the broker would return INVALID_PRODUCER_EPOCH. */

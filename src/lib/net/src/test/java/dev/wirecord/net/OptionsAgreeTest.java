@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Options of topics, groups and brokers are the same in the mock as in a broker of Kafka 4.4.0, and are changed in the same way. */
-@Tag("broker")
+@Tag("slow")
 class OptionsAgreeTest {
 
     @RegisterExtension

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three real brokers behind a proxy, with Kafka's own clients. The comparison with the mock shares these brokers. */
-@Tag("broker")
+@Tag("slow")
 class ProxiedClusterTest {
 
     private static final int PARTITIONS = 3;

@@ -365,7 +365,6 @@ class ProxyUpstreamTest {
     }
 
     @Test
-    @Tag("broker")
     void aNewerApiVersionsIsNegotiatedDownAndNarrowed() throws Exception {
         int newest = org.apache.kafka.common.protocol.ApiKeys.API_VERSIONS.latestVersion();
         int newestMetadata = org.apache.kafka.common.protocol.ApiKeys.METADATA.latestVersion();

@@ -92,7 +92,7 @@ class ReadCommittedRecipeTest {
     }
 
     @Test
-    @Tag("broker")
+    @Tag("slow")
     void readsWhatAConsumerReadsFromABroker() throws Exception {
         assertReadsLikeAConsumer(SharedBroker.get().bootstrapServers());
     }

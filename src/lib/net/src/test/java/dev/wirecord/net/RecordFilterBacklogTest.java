@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Consumers that catch up with a real broker, through a record filter that selects the topics "backlog-*". */
-@Tag("broker")
+@Tag("slow")
 class RecordFilterBacklogTest {
 
     private static final RecordFilter FILTER = Filter.records(

@@ -65,7 +65,7 @@ class ResponseOrderTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("broker")
+    @Tag("slow")
     void aFetchDoesNotSeeALaterProduce(Target target) throws Exception {
         try (RawClient client = connect(target)) {
             client.add(VERSION, longPoll())
@@ -81,7 +81,7 @@ class ResponseOrderTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("broker")
+    @Tag("slow")
     void responsesAreSentAfterAHalfClose(Target target) throws Exception {
         try (RawClient client = connect(target)) {
             client.repeat(2, VERSION, longPoll()).send().socket().shutdownOutput();
@@ -92,7 +92,7 @@ class ResponseOrderTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("broker")
+    @Tag("slow")
     void responsesAreSentBeforeABadFrameClosesTheConnection(Target target) throws Exception {
         // A negative size, a frame too short for a header, an unknown API, and a Metadata request without a body.
         for (String bad :

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's own client, a proxy, and a real broker that wants TLS or a login. */
-@Tag("broker")
+@Tag("slow")
 class SecureProxyTest {
 
     @TempDir

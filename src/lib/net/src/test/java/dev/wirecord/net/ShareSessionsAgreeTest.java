@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Share sessions and their record locks end in the mock as in Kafka 4.4.0, in each version of ShareFetch and ShareAcknowledge. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("broker")
+@Tag("slow")
 class ShareSessionsAgreeTest {
 
     @RegisterExtension

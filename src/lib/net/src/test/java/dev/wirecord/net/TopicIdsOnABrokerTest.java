@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's clients and a real broker do not notice filters that rebuild and rename topics, or lookups that fail. */
-@Tag("broker")
+@Tag("slow")
 class TopicIdsOnABrokerTest {
 
     private static final String PREFIX = "ids.";

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@link ClientPrograms} against a real broker, with the oldest and the newest supported Kafka release. */
-@Tag("broker")
+@Tag("slow")
 class ClientsTest {
 
     @ParameterizedTest

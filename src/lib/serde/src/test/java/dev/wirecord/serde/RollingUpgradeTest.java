@@ -43,7 +43,7 @@ class RollingUpgradeTest {
     }
 
     @Test
-    @Tag("broker")
+    @Tag("slow")
     void newReadsOld() throws Exception {
         Object read = transfer(Generation.create(old, "p1", 2, TaggedFields.EMPTY), 0, current);
 
@@ -51,7 +51,7 @@ class RollingUpgradeTest {
     }
 
     @Test
-    @Tag("broker")
+    @Tag("slow")
     void oldReadsNewTaggedFieldsAndWritesThemBack() throws Exception {
         Object read = transfer(Generation.create(current, "p1", 2, -1, "bike"), 0, old);
         Object scanned = Generation.create(
@@ -64,7 +64,7 @@ class RollingUpgradeTest {
     }
 
     @Test
-    @Tag("broker")
+    @Tag("slow")
     void oldSkipsNewTaggedFieldsWithoutTheComponent() throws Exception {
         Object read = transfer(Generation.create(current, "p1", 2, -1, "bike"), 0, oldWithoutTaggedFields);
 
@@ -72,7 +72,7 @@ class RollingUpgradeTest {
     }
 
     @Test
-    @Tag("broker")
+    @Tag("slow")
     void oldRejectsTheNewVersion() throws Exception {
         Object weighed = Generation.create(current, "p1", 2, 500, "");
 

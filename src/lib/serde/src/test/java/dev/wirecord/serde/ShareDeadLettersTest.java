@@ -281,7 +281,7 @@ class ShareDeadLettersTest {
                 SerializationException.class, () -> serializer.serialize("audit", rejectedIn("orders"), needsVersion1));
     }
 
-    @Tag("broker")
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"share-typed, dlq.share-all, true", "share-untyped, dlq.share-untyped, false"})
     void brokersDeadLetterIsReadAsTheRejectedEvent(String group, String deadLetters, boolean usesTypeHeader)

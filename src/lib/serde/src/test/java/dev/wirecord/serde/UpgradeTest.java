@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Takes two instances of a Kafka Streams application and of a Spring listener through a rolling upgrade, on a real
  * broker. The generations of the record are compiled separately against one wire lock.
  */
-@Tag("broker")
+@Tag("slow")
 class UpgradeTest {
 
     static final String FIRST_ORDER = """

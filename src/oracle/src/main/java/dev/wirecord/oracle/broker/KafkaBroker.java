@@ -101,8 +101,17 @@ public final class KafkaBroker implements AutoCloseable {
         return start(new Node(1, Uuid.randomUuid().toString(), 0, Map.of()), choice);
     }
 
+    /** Starts the broker of {@link SharedBroker}, which any test may use, because a JVM starts it only once. */
+    static KafkaBroker startShared(Map<String, String> settings) {
+        return startWithRetry(new Node(1, Uuid.randomUuid().toString(), 0, settings), Ports::free);
+    }
+
     private static KafkaBroker start(Node node, Supplier<Ports> choice) {
-        TagGuard.require("broker");
+        TagGuard.requireSlow("its own broker");
+        return startWithRetry(node, choice);
+    }
+
+    private static KafkaBroker startWithRetry(Node node, Supplier<Ports> choice) {
         try {
             return startOn(node, choice.get());
         } catch (PortTakenException lostRace) {

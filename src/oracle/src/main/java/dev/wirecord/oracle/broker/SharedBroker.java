@@ -1,6 +1,5 @@
 package dev.wirecord.oracle.broker;
 
-import dev.wirecord.support.TagGuard;
 import java.util.Map;
 
 /**
@@ -21,16 +20,12 @@ public final class SharedBroker {
             "group.share.min.heartbeat.interval.ms", "200",
             "transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000");
 
-    /** Starts the broker only after the tag check, whose failure would otherwise break the class for all later tests. */
-    private static final class Holder {
-        static final KafkaBroker BROKER = KafkaBroker.start(CONFIG);
-    }
+    private static final KafkaBroker BROKER = KafkaBroker.startShared(CONFIG);
 
     private SharedBroker() {}
 
     /** Returns the running broker, which the caller must not stop or close. */
     public static KafkaBroker get() {
-        TagGuard.require("broker");
-        return Holder.BROKER;
+        return BROKER;
     }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * listed in {@link Responses} or marked in the scenario.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("broker")
+@Tag("slow")
 class RawRequestsAgreeTest {
 
     /** The offered APIs without a scenario, with the reason. */
