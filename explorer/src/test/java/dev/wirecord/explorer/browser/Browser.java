@@ -61,6 +61,8 @@ final class Browser {
             // Chromium does not start otherwise.
             options.addArguments("--no-sandbox");
         }
+        // The default of 30 seconds is too short for a script that lays out a long page on a loaded machine.
+        options.setScriptTimeout(Duration.ofMinutes(2));
         options.setCapability("goog:loggingPrefs", logs);
         ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(InstalledBrowser.driver())

@@ -29,22 +29,21 @@ class MessageTest {
 
     private static final Browser browser = Browser.shared();
 
-    /** Chooses elements at the places of the window where they can be, and lists those whose row is covered. */
+    /** Chooses one element at the places of the window where it can be, and lists those where its row is covered. */
     private static final String COVERED = """
             const panel = document.querySelector("#request .inspector");
-            const all = [...document.querySelectorAll("#request " + arguments[0])];
-            return all.filter((element, i) => i % 10 === 0).flatMap((element) =>
-              ["start", "center", "end"].filter((block) => {
-                element.scrollIntoView({ block });
-                element.click();
-                const place = panel.getBoundingClientRect();
-                const covered = [element, document.querySelector("#request .tree .on")]
-                  .map((each) => each.getBoundingClientRect())
-                  .some((each) => each.bottom > place.top && each.top < place.bottom
-                    && each.right > place.left && each.left < place.right);
-                element.click();
-                return covered || place.height === 0;
-              }).map((block) => element.textContent + " at the " + block));
+            const element = document.querySelectorAll(arguments[0])[arguments[1]];
+            return ["start", "center", "end"].filter((block) => {
+              element.scrollIntoView({ block });
+              element.click();
+              const place = panel.getBoundingClientRect();
+              const covered = [element, document.querySelector("#request .tree .on")]
+                .map((each) => each.getBoundingClientRect())
+                .some((each) => each.bottom > place.top && each.top < place.bottom
+                  && each.right > place.left && each.left < place.right);
+              element.click();
+              return covered || place.height === 0;
+            }).map((block) => element.textContent + " at the " + block);
             """;
 
     /** The message that is looked at; the lines of the schema show the parts of the example. */
@@ -153,8 +152,13 @@ class MessageTest {
         browser.resize(width, height);
         try {
             browser.open(TestSite.folder(), "Fetch-v13.html");
-            for (String part : List.of("[role=treeitem]", "[role=gridcell]")) {
-                assertEquals(List.of(), browser.script(COVERED, part), part);
+            for (String part : List.of("#request [role=treeitem]", "#request [role=gridcell]")) {
+                int count = browser.elements(part).size();
+                assertTrue(count > 10, part);
+                // One script for all elements would exceed the script timeout on a loaded machine.
+                for (int i = 0; i < count; i += 10) {
+                    assertEquals(List.of(), browser.script(COVERED, part, i), part);
+                }
             }
         } finally {
             browser.resize();
