@@ -40,22 +40,37 @@
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
+  <!-- The benchmarks take a minute to build, and are not published. Only the full build and their own profiles have them. -->
   <profiles>
     <profile>
-      <id>benchmarks</id>
-      <activation>
-        <activeByDefault>true</activeByDefault>
-      </activation>
+      <id>full</id>
       <modules>
         <module>jmh</module>
       </modules>
     </profile>
-    <!-- Either of these deactivates the default profile: the benchmarks run protoc, and are not published. -->
     <profile>
-      <id>sources</id>
+      <id>jmh</id>
+      <modules>
+        <module>jmh</module>
+      </modules>
     </profile>
     <profile>
-      <id>release</id>
+      <id>clients</id>
+      <modules>
+        <module>jmh</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>cost</id>
+      <modules>
+        <module>jmh</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>flink-jobs</id>
+      <modules>
+        <module>jmh</module>
+      </modules>
     </profile>
   </profiles>
 </project>
