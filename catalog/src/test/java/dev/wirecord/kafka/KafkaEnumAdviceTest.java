@@ -17,10 +17,12 @@ import javax.tools.ToolProvider;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the advice of the note EnumFromKafka against the enums of kafka-clients. */
+@Tag("slow")
 class KafkaEnumAdviceTest {
 
     @TempDir

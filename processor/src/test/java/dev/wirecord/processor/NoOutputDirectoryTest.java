@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs javac without {@code -d}, which writes each resource into the working directory under its file name alone. */
+@Tag("slow")
 class NoOutputDirectoryTest {
 
     @TempDir

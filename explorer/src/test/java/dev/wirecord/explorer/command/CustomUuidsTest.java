@@ -16,9 +16,11 @@ import java.util.HexFormat;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class CustomUuidsTest {
 
     private static final String FIRST = new UUID(0, 1).toString();

@@ -13,10 +13,12 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command shows a failed call of a custom API as one, and never as a record. */
+@Tag("slow")
 class FailedCallTest {
 
     private static final String SOURCE = """

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class LocalesTest {
     /** Persian and the Arabic of Egypt have digits of their own, and Turkish another capital i. */
     @ParameterizedTest
     @ValueSource(strings = {"fa", "ar-EG", "tr"})
+    @Tag("slow")
     void theLanguageOfTheMachineChangesNothing(String language) {
         assertEquals(in("en", LocalesTest::runs), in(language, LocalesTest::runs));
         assertEquals(in("en", LocalesTest::pages), in(language, LocalesTest::pages));

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests custom messages that have the names of Kafka's, but not their API keys. */
+@Tag("slow")
 class SameNameTest {
 
     private static final String SOURCE = """

@@ -20,12 +20,14 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loads events named Order: the shop's original, the copies of billing and audit, and the unrelated one of a restaurant. */
+@Tag("slow")
 class ShadowedCopyTest {
 
     // OrderId is "17" and Line2 is "a", with the tags from the manual's stored format.

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -28,6 +29,7 @@ class SiteCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void writesAllPagesAndSaysHowFarItIs() throws IOException {
         Path site = folder.resolve("new/site");
 

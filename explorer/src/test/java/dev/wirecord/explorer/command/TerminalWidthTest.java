@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ class TerminalWidthTest {
                 "smallest ConsumerGroupHeartbeat",
                 "explain 0000000e 0012 0000 00000007 0004 74657374"
             })
+    @Tag("slow")
     void linesFitAndLoseNoWord(String command) {
         String whole = Run.of(command.split(" ")).expect(0).out();
 

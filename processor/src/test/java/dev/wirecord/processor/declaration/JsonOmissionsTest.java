@@ -16,11 +16,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The field {@code key} gets an error exactly if Jackson omits its value, {@code SECRET}. */
+@Tag("slow")
 class JsonOmissionsTest {
 
     private static final String EVENT = "@KafkaEvent(byName = true)";

@@ -9,11 +9,13 @@ import dev.wirecord.codec.MessageCodec;
 import dev.wirecord.error.KafkaCodecException;
 import dev.wirecord.support.Page;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elements of a set must stay distinct for released readers. */
+@Tag("slow")
 class LockedSetsTest extends OrderFixture {
 
     private static final String CONDITION = "no Set has two elements that differ only in it";

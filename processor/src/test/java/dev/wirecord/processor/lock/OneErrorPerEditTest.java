@@ -10,12 +10,14 @@ import dev.wirecord.support.Page;
 import java.io.IOException;
 import java.util.List;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lock reports each edit once, however many messages it affects, and states only what it knows. */
+@Tag("slow")
 class OneErrorPerEditTest extends AdviceFixture {
 
     private static final String CONSTANTS = "@KafkaCode(0) SENT, @KafkaCode(1) LOST";

@@ -11,12 +11,14 @@ import java.time.Period;
 import java.time.YearMonth;
 import java.util.Optional;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A type that is stored as its text cannot parse the empty default of a string. */
+@Tag("slow")
 class StandardTextDefaultsTest extends AdviceFixture {
 
     private static JavaFileObject request(String versions, String components) {

@@ -22,6 +22,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.xerial.snappy.Snappy;
@@ -31,6 +32,7 @@ import org.xerial.snappy.Snappy;
  * JDKs hide the corrupt heap, so the target lies between guard bytes of the same array.
  */
 @SuppressWarnings("ByteBufferBackingArray") // Each target wraps a whole array, whose other bytes are the guards.
+@Tag("slow")
 class DecompressorBoundsTest {
 
     private static final int GUARD_SIZE = 4096;

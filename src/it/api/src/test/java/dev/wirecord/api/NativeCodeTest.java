@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import net.jpountz.lz4.LZ4Factory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class NativeCodeTest {
 
     @ParameterizedTest
     @CsvSource({"SNAPPY, false", "ZSTD, false", "SNAPPY, true", "ZSTD, true"})
+    @Tag("slow")
     void theAdvisedOptionEnablesNativeAccess(Compression compression, boolean isModule) throws Exception {
         Path library = compression == Compression.SNAPPY ? snappyWithoutFallback() : Compilation.location(Zstd.class);
         List<String> options = new ArrayList<>(List.of(DENY));

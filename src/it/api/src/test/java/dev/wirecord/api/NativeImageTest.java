@@ -20,6 +20,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -142,6 +143,7 @@ class NativeImageTest {
 
     /** Quarkus initializes every class while it builds an image, unless a library's native-image.properties defers the class. */
     @Test
+    @Tag("slow")
     void everyClassThatCannotBeInitializedAtBuildTimeIsDeferred(@TempDir Path directory) throws Exception {
         Set<String> classes = new TreeSet<>();
         Set<String> deferred = new TreeSet<>();

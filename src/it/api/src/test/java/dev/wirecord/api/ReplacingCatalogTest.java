@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Loads registries in class loaders that have only the runtime, the catalog and a user's compiled records. */
+@Tag("slow")
 class ReplacingCatalogTest {
 
     private static final ClassLoader PLATFORM = ClassLoader.getPlatformClassLoader();

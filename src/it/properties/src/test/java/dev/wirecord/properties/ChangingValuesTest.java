@@ -33,12 +33,14 @@ import javax.tools.ToolProvider;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** A value that changes while it is encoded gives readable bytes or an exception, and a thread-safe one gives bytes. */
+@Tag("slow")
 class ChangingValuesTest {
 
     private static final String KINDS = "dev.wirecord.properties.ChangingSources#KINDS";

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A schema that was changed compiles, or is refused at its place. Many are compiled at once, each in a package of its
  * own: what takes time is javac.
  */
+@Tag("slow")
 class SchemasTest {
 
     private static final int PACKAGES = 20;

@@ -12,10 +12,12 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Covers what the split codecs of {@link DeclarationsTest} reach only with some seeds, or not at all. */
+@Tag("slow")
 class SplitCodecsTest {
 
     @TempDir

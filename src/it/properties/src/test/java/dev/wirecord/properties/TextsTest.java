@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever a schema has as a text is text in the code that is generated, and the same text when that has run. */
+@Tag("slow")
 class TextsTest {
 
     private static final int FIELDS = 50;

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * For every message that the tests of {@code src/it/types} declare, the codec decodes the sample that each tool builds. A
  * schema does not describe the checks in constructors, setters and adapters, so those may still reject a sample.
  */
+@Tag("slow")
 class ToolSamplesTest {
 
     private static final String PACKAGE = "dev.wirecord.types.";

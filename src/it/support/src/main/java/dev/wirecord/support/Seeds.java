@@ -1,6 +1,6 @@
 package dev.wirecord.support;
 
-/** Scales the costly randomized tests by the system property {@code test.seeds.percent}, which the quick build lowers. */
+/** Scales the costly randomized tests by the system property {@code test.seeds.percent}, which is 100 only in the full build and with -Dtest. */
 public final class Seeds {
 
     private static final int PERCENT = Integer.getInteger("test.seeds.percent", 100);

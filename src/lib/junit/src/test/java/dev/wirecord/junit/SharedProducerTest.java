@@ -13,11 +13,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 
 /** A producer that outlives the runs, as that of a Spring context does. */
+@Tag("slow")
 class SharedProducerTest {
 
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -38,10 +38,12 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A failed lookup is an outage, and never an unknown topic. */
+@Tag("slow")
 class FailedLookupTest extends GatewayFixture {
 
     /** The filters that resolve topic ids. */

@@ -224,6 +224,7 @@ class MockClearTest {
     }
 
     @Test
+    @Tag("slow")
     void streamsGoesOnAndKeepsItsStores(@TempDir Path state) {
         kafka.topic("words").create(2);
         StreamsBuilder builder = new StreamsBuilder();

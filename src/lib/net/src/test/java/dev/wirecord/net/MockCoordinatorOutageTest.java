@@ -27,6 +27,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -263,6 +264,7 @@ class MockCoordinatorOutageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer", "share"})
+    @Tag("slow")
     void aSessionPausesWhileNoBrokerRunsAndThenStartsOver(String protocol) throws Exception {
         Duration session = Duration.ofSeconds(2);
         MockBrokerBuilder builder = MockBroker.builder().strict(true).config("group.min.session.timeout.ms", "1");

@@ -47,9 +47,11 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.security.sasl.SaslException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ReconnectTest {
 
     /** The generation of a heartbeat that never gets a response. */

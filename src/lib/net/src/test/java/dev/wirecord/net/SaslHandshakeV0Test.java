@@ -21,10 +21,12 @@ import javax.security.sasl.SaslClient;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Authentication with raw tokens. The expected behaviour is that of a Kafka 4.4 broker. */
+@Tag("slow")
 class SaslHandshakeV0Test {
 
     private static final SaslUsers USERS = SaslUsers.of(Map.of(USER, PASSWORD));

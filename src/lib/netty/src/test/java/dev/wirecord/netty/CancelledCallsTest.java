@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a cancelled call still takes from its connection and its executor. */
+@Tag("slow")
 class CancelledCallsTest extends ServiceFixture {
 
     /** More than either host reads from one connection. */
@@ -156,7 +157,6 @@ class CancelledCallsTest extends ServiceFixture {
 
     /** Compares the thread's CPU time with that of sending, so that the machine's load does not matter. */
     @Test
-    @Tag("slow")
     void cancellingManyCallsInAnyOrderTakesLinearTime() throws Exception {
         InetSocketAddress service = start(Host.SERVER, NO_TIMEOUT, List.of(new Jobs().handler()));
         try (KafkaConnection client = to(service).requestTimeout(NO_TIMEOUT).open()) {

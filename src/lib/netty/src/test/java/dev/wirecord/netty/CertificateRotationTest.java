@@ -20,9 +20,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A second {@link SSLContext#init} changes the certificate of new connections, and leaves open ones working. */
+@Tag("slow")
 class CertificateRotationTest extends KafkaApiFixture {
 
     private static KeyStore first;

@@ -33,11 +33,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A close forwards the requests with acks=0 that wait for a session check, but not before the broker could refuse the client. */
+@Tag("slow")
 class CloseDuringSessionCheckTest extends SocketFixture {
 
     private static final byte[] ACKS_ZERO = KafkaFrames.produce(1, 0, "orders", 10);

@@ -61,6 +61,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@link KafkaServer#closeGracefully} does after its last write. */
+@Tag("slow")
 class GracefulCloseTest extends SocketFixture {
 
     private static final Duration LONG = Duration.ofSeconds(8 * TIMEOUT_SECONDS);
@@ -116,7 +117,6 @@ class GracefulCloseTest extends SocketFixture {
     }
 
     @Test
-    @Tag("slow")
     void waitsWhileAClientSends() throws Exception {
         long deadline = System.nanoTime() + LONG.toNanos();
         while (!checkCloseWhileSending()) {
@@ -157,7 +157,6 @@ class GracefulCloseTest extends SocketFixture {
     }
 
     @Test
-    @Tag("slow")
     void waitsUntilASilentClientHasReceivedItsResponses() throws Exception {
         assumeTrue(OS.LINUX.isCurrentOs(), "only Linux reports undelivered data");
         try (KafkaServer server = serve(KafkaServer.service()).start();
@@ -188,7 +187,6 @@ class GracefulCloseTest extends SocketFixture {
 
     /** The smaller response fits into the send buffer, and the larger one blocks the write. */
     @ParameterizedTest
-    @Tag("slow")
     @ValueSource(ints = {30_000, 20_000_000})
     void anUnreadFetchResponseDoesNotDelayTheClose(int size) throws Exception {
         try (KafkaServer server = serveFetches(size).start();
@@ -207,7 +205,6 @@ class GracefulCloseTest extends SocketFixture {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @CsvSource({"ShareFetch, 30000", "Read Fetch, 30000", "Fetch Read, 30000", "Read Fetch, 20000000"})
     void anyOtherUnreadResponseDelaysTheClose(String apis, int fetchSize) throws Exception {
         assumeTrue(OS.LINUX.isCurrentOs(), "only Linux reports undelivered data");

@@ -37,12 +37,14 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** How long the buffers of a handler's requests and responses are in use. */
+@Tag("slow")
 class HandlerBuffersTest extends KafkaApiFixture {
 
     /** More than the socket buffers take from a client that does not read. */

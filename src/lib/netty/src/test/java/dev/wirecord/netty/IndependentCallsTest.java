@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls of custom APIs overtake each other, can be cancelled, and time out alone. */
+@Tag("slow")
 class IndependentCallsTest extends ServiceFixture {
 
     private static final int LIMIT = 4;
@@ -310,7 +311,6 @@ class IndependentCallsTest extends ServiceFixture {
     }
 
     @Test
-    @Tag("slow")
     void aCancellationPassesTheCallsThatWaitForANewSession() throws Exception {
         InetSocketAddress address = start(KafkaServer.service()
                 .filterTimeout(Duration.ofMinutes(10))
@@ -336,7 +336,6 @@ class IndependentCallsTest extends ServiceFixture {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("slow")
     void aRequestTimeoutFailsOnlyItsCall(Host host) throws Exception {
         try (KafkaConnection client =
                 to(service(host)).requestTimeout(Duration.ofSeconds(5)).open()) {
@@ -350,7 +349,6 @@ class IndependentCallsTest extends ServiceFixture {
     }
 
     @Test
-    @Tag("slow")
     void requestsThatTimeOutBehindAFullConnectionAreNeverSent() throws Exception {
         try (KafkaConnection client =
                 to(service(Host.SERVER)).requestTimeout(Duration.ofSeconds(5)).open()) {

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Checks how a producer learns that its request has ended the connection, for every host, acks setting and transport. */
+@Tag("slow")
 class ProducerClosingTest extends KafkaApiFixture {
 
     private static final String TOPIC = "orders";
@@ -82,7 +83,6 @@ class ProducerClosingTest extends KafkaApiFixture {
     }
 
     @TestFactory
-    @Tag("slow")
     List<DynamicTest> unreadResponsesAreProtectedUntilTheCloseTimeout() {
         List<Row> rows = table().filter(Row::reachesCloseTimeout).toList();
         return checkAll(rows, rows.size());

@@ -30,6 +30,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +137,7 @@ class RunningHandlersTest extends ServiceFixture {
 
     @ParameterizedTest
     @CsvSource({"SERVER, true", "SERVER, false", "PROXY, true", "NETTY, true"})
+    @Tag("slow")
     void aStopWaitsForAHandlerWhoseCallHasTimedOut(Owner owner, boolean isBlocking) throws Exception {
         Running running = start(owner, transfer(isBlocking));
         callUntilTimeout(running);
@@ -149,6 +151,7 @@ class RunningHandlersTest extends ServiceFixture {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void onlyTheOwnerOfAStuckHandlerFailsToStop(Owner owner) throws Exception {
         Filter shared = transfer(true);
         Running idle = start(owner, shared);

@@ -36,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -81,6 +82,7 @@ class ProduceRetryTest {
 
     @ParameterizedTest
     @MethodSource("retriableFailures")
+    @Tag("slow")
     void anotherBatchAfterARetriableErrorClosesTheConnection(Filter failing) throws Exception {
         List<Response> responses = pipeline(failing, produce(2, LATER, UNKNOWN), produce(3, HEALTHY, KNOWN));
 

@@ -14,6 +14,7 @@ import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.types.BoundField;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.Type;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,6 +127,7 @@ class FinderTest {
     }
 
     @Test
+    @Tag("slow")
     void findsEveryApiByTheNamesOfItsMessages() {
         for (ApiMessageType api : ApiMessageType.values()) {
             for (String name : List.of(api.name + "Request", api.name + "ResponseData")) {

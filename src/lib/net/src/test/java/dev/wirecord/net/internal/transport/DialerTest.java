@@ -43,6 +43,7 @@ class DialerTest {
     }
 
     @Test
+    @Tag("slow")
     void skipsAnAddressThatHangsInConnect() throws Exception {
         ServerSocket working = listen();
         List<InetSocketAddress> addresses = List.of(withFullBacklog(), refusing(), address(working));
