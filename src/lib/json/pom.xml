@@ -15,6 +15,10 @@
   <name>Wirecord JSON</name>
   <description>Converts messages to and from the JSON format of Kafka's converters.</description>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.wirecord</groupId>

@@ -15,6 +15,10 @@
   <name>Wirecord testing</name>
   <description>Round-trip checks for the codecs of annotated records.</description>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.wirecord</groupId>
